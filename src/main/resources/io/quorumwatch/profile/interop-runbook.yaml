@@ -45,10 +45,11 @@ remedies:
     step: "Find out how the message was accepted before you disable the failsafe."
     action: {inspect: data}
   nodes-disagree:
-    brief: Compare the hash of the referenced block on the source chain's node and on an independent node, before you act on the message.
+    brief: >-
+      Compare the source block's hash on each node of its chain and on an independent one, before you act on the message. {detail.says}.
     step: >-
-      Compare the hash of the referenced block on the source chain's node and on an independent node before you act on the message.
-      If the hashes differ, fix the source node's sync. If they match, the message is invalid: enable the interop filter's failsafe.
+      Compare the source block's hash on each node of its chain and on an independent one, before you act on the message. Fix the sync of each node
+      whose hash differs from the independent one's. If all match, the message is invalid: enable the interop filter's failsafe.
     action: {inspect: data, of: all}
     then: {run: failsafe}
   message-unverified:

@@ -38,6 +38,7 @@ final class ChainFollower {
     final BlockTag finalized = new BlockTag(Calls.FINALIZED);
     final MessageTable messages = new MessageTable();
     final RecentHeads recentHeads = new RecentHeads();
+    final FinalityDispute dispute = new FinalityDispute();
 
     private final BlockScanner scanner = new BlockScanner(coverage, heads, history, this::found);
     private final BiConsumer<ChainFollower, Long> onReorg;
@@ -294,7 +295,9 @@ final class ChainFollower {
     }
 
     private void finalityViolated(long block) {
-        restoreViolation(block, now);
+        if (!dispute.covers(block)) {
+            restoreViolation(block, now);
+        }
         identified = false;
     }
 }

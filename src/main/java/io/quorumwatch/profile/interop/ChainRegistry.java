@@ -86,6 +86,16 @@ final class ChainRegistry {
                 .findFirst();
     }
 
+    /** Compares the finalized blocks of all nodes of this one's chain. */
+    void updateDisputes(ChainFollower node) {
+        for (ChainFollower each : all()) {
+            if (Objects.equals(each.chainId(), node.chainId())) {
+                Optional<ChainFollower> rival = rival(each, each.heads.finalizedHeight());
+                each.dispute.update(each.heads, rival.map(other -> other.heads).orElse(null));
+            }
+        }
+    }
+
     /** The metric label for a message's source chain. Senders choose the ID, so unknown ones share a label. */
     String label(@Nullable Identifier id) {
         return id != null && (sources.containsKey(id.chain()) || configured.contains(id.chain()))

@@ -164,6 +164,7 @@ final class DependencySet {
     /** Applies a scraped head, evaluates the messages that waited for it, and closes those that are settled. */
     void acceptHead(String member, Block head) {
         ChainFollower node = chains.get(member);
+        chains.updateDisputes(node);
         node.acceptHead(head, now);
         chains.electSources();
         closeSettled(node);

@@ -125,6 +125,21 @@ final class HeadTracker {
                         && !other.differs(block.number(), block.hash()));
     }
 
+    /** The height of the finalized block, or -1. */
+    long finalizedHeight() {
+        return finalized == null ? -1 : finalized.number();
+    }
+
+    /** Whether the other node has finalized a different block at the height of this one's finalized block. */
+    boolean isFinalityDeniedBy(HeadTracker other) {
+        Block own = finalized;
+        if (own == null || other.finalizedHeight() < own.number()) {
+            return false;
+        }
+        Block theirs = other.anchors.getOrDefault(own.number(), other.cache.get(own.number()));
+        return theirs != null && !theirs.hash().equals(own.hash());
+    }
+
     private Stream<Block> alsoReadBy(HeadTracker other) {
         return Stream.concat(anchors.values().stream(), cache.values().stream())
                 .filter(block -> other.known(block.number()) != null);

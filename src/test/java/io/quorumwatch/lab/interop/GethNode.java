@@ -1,6 +1,7 @@
 package io.quorumwatch.lab.interop;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;
@@ -21,6 +22,9 @@ final class GethNode implements AutoCloseable {
 
     /** Whether its chain sends it new blocks. */
     volatile boolean following = true;
+
+    /** Whether it builds empty blocks of its own in place of those. */
+    volatile boolean forking;
 
     private final WorkDirectory files = WorkDirectory.create("op-geth");
     private final HttpProbe http = new HttpProbe(URI.create("http://127.0.0.1:" + port), InteropLab.TIMEOUT);
@@ -45,6 +49,17 @@ final class GethNode implements AutoCloseable {
         process.kill();
         command.addAll(List.of(flags));
         process = start();
+    }
+
+    /** Replaces its data directory with an empty one. */
+    void wipe() {
+        killAndRestart("--datadir=data-" + Time.now());
+    }
+
+    String hash(long block) {
+        return call("eth_getBlockByNumber", "0x" + Long.toHexString(block), false)
+                .path("hash")
+                .asText();
     }
 
     int height() {

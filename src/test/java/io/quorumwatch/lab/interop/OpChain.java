@@ -57,9 +57,22 @@ final class OpChain implements AutoCloseable {
         }
         for (GethNode node : nodes) {
             if (node.following) {
-                blocks.subList(node.height(), blocks.size()).forEach(node::build);
+                blocks.subList(node.height(), blocks.size())
+                        .forEach(block -> node.build(node.forking ? onWrongFork(block) : block));
             }
         }
+    }
+
+    private static JsonObject onWrongFork(JsonObject block) {
+        return new JsonObject().mergeIn(block).put("fork", Integer.MAX_VALUE).put("calls", List.of());
+    }
+
+    /** Has the node sync the right chain from its genesis. */
+    void resync(GethNode node) {
+        stopFeeding(node);
+        node.wipe();
+        node.forking = false;
+        node.following = true;
     }
 
     private void append(List<JsonObject> calls) {

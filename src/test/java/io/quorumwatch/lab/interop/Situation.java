@@ -1,13 +1,11 @@
 package io.quorumwatch.lab.interop;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.testing.CrossChainMessage;
 import io.quorumwatch.testing.process.HttpProbe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** Two chains of their own, a fault, and what the agent must report about it. */
@@ -22,7 +20,8 @@ final class Situation implements AutoCloseable {
             "stall-after-kill",
             "spare-stalled",
             "large-blocks",
-            "host-name");
+            "host-name",
+            "wrong-fork");
 
     final String name;
     private final OpChain a;
@@ -38,14 +37,19 @@ final class Situation implements AutoCloseable {
             case "host-name" -> new String[] {"--http.vhosts=op-geth"};
             default -> new String[0];
         };
-        a = new OpChain(901, genesisTime, name.equals("spare-stalled") ? 2 : 1, flags);
+        int nodes = switch (name) {
+            case "spare-stalled" -> 2;
+            case "wrong-fork" -> 3;
+            default -> 1;
+        };
+        a = new OpChain(901, genesisTime, nodes, flags);
         b = new OpChain(902, genesisTime, 1, flags);
     }
 
     /** Its entry in the agent's configuration. */
     String cluster() {
         List<String> members = new ArrayList<>(List.of(member("a", a.nodes.get(0)), member("b", b.nodes.get(0))));
-        a.nodes.stream().skip(1).forEach(node -> members.add(member("spare", node)));
+        a.nodes.stream().skip(1).limit(1).forEach(node -> members.add(member("spare", node)));
         return "  - {name: %s, profile: interop, parameters: {chains: [901, 902]}, members: %s}\n"
                 .formatted(name, members);
     }
@@ -70,6 +74,7 @@ final class Situation implements AutoCloseable {
             case "spare-stalled" -> spareStalled(reports);
             case "large-blocks" -> largeBlocks(reports);
             case "host-name" -> hostName(reports);
+            case "wrong-fork" -> new ForkDrill(a, b, reports).run();
             default -> throw new IllegalArgumentException(name);
         }
     }
@@ -169,74 +174,6 @@ final class Situation implements AutoCloseable {
             a.close();
         } finally {
             b.close();
-        }
-    }
-
-    /** What the agent reports about one cluster. */
-    private record Reports(HttpProbe agent, String cluster) {
-
-        HttpProbe.Answer health() {
-            return agent.get("/health/" + cluster);
-        }
-
-        int readiness(String member) {
-            return agent.get("/health/" + cluster + "/members/" + member).status();
-        }
-
-        List<JsonNode> incidents() {
-            return agent.get("/api/v1/incidents")
-                    .json()
-                    .path("incidents")
-                    .valueStream()
-                    .filter(incident -> incident.path("watched").asText().equals(cluster))
-                    .toList();
-        }
-
-        List<JsonNode> pages() {
-            return incidents().stream()
-                    .filter(incident -> incident.path("severity").asText().matches("page|critical"))
-                    .toList();
-        }
-
-        JsonNode messages() {
-            return agent.get("/api/v1/clusters/" + cluster + "/messages").json();
-        }
-
-        void awaitHealth(String status) {
-            await(
-                    "health is " + status,
-                    () -> health().json().path("status").asText().equals(status));
-        }
-
-        /** The statuses are in alphabetical order. */
-        void awaitMessages(String... statuses) {
-            await(
-                    "the messages are " + List.of(statuses),
-                    () -> messages().path("messages").findValuesAsText("status").stream()
-                            .sorted()
-                            .toList()
-                            .equals(List.of(statuses)));
-        }
-
-        void awaitPage(String condition) {
-            await(
-                    condition + " pages with 503",
-                    () -> health().status() == 503
-                            && pages().stream()
-                                    .anyMatch(page ->
-                                            page.path("conditions").toString().contains(condition)));
-        }
-
-        void neverPagesFor(Duration duration) {
-            if (Time.await(duration, () -> health().status() != 200 || !pages().isEmpty())) {
-                throw new AssertionError("503 or a page: " + health().body() + pages());
-            }
-        }
-
-        void await(String what, BooleanSupplier condition) {
-            if (!Time.await(InteropLab.TIMEOUT, condition)) {
-                throw new AssertionError("timed out waiting until " + what + ": " + health().body() + messages());
-            }
         }
     }
 }

@@ -1,0 +1,22 @@
+package io.quorumwatch.profile.interop;
+
+import org.jspecify.annotations.Nullable;
+
+/** The blocks that one node finalized while another finalized different ones. Replacing them repairs the node, and is no fault of the chain. */
+final class FinalityDispute {
+
+    private boolean ongoing;
+    private long height = -1;
+
+    /** Once proven, a dispute extends to later blocks for as long as the nodes stay on different forks. */
+    void update(HeadTracker own, @Nullable HeadTracker rival) {
+        ongoing = rival != null && (ongoing || own.isFinalityDeniedBy(rival) || rival.isFinalityDeniedBy(own));
+        if (ongoing) {
+            height = Math.max(height, own.finalizedHeight());
+        }
+    }
+
+    boolean covers(long finalizedBlock) {
+        return finalizedBlock <= height;
+    }
+}
