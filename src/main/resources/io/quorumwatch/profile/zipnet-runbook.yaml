@@ -6,6 +6,7 @@ diagnoses:
   - io.quorumwatch.profile.mosaik.AggregatorCrashDiagnosis
   - io.quorumwatch.profile.mosaik.EscalationDiagnosis
   - io.quorumwatch.profile.mosaik.SettingsDiagnosis
+  - io.quorumwatch.profile.mosaik.StuckFollowerDiagnosis
 
 symptoms:
   rounds: {conditions: [participants-low], roles: [aggregator]}
@@ -92,6 +93,13 @@ causes:
       step: If clients send and nothing is forwarded, {restart}.
       action: {inspect: [network, clients, log]}
       then: {restart: member}
+  follower-stuck:
+    summary: A follower applies no entries, as when its state sync never ends after a change of leader. A round needs every server.
+    proof: Rounds have stalled, and its index has stood still below the leader's for 30 s, although all servers are bonded.
+    explains: [progress, rounds]
+    remedy:
+      step: Save the log of {member}, then {restart}. It reloads its state from the leader.
+      action: {restart: member}
   partial-missing:
     summary: A running, bonded server submits no partials. A round needs one from every server.
     proof: The other servers have submitted theirs, while the committee is healthy.
@@ -209,6 +217,10 @@ remedies:
   escalation:
     step: Keep the logs of {member} and escalate to the zipnet maintainers.
     action: {escalate: member}
+  # Without clients the leader commits nothing, so stopping them would prolong the outage.
+  history-rewritten.first:
+    step: Save the logs of all servers, and restart none yet. Keep the clients running, because the servers can agree again only after new commits.
+    action: {run: backup, of: voters}
   unknown.late-member:
     brief: >-
       {log-tail} to see why it does not finish the round.
@@ -281,4 +293,5 @@ headlines:
   aggregate-missing: the aggregator's output {is} not reaching the servers
   clients-absent: too few clients {are} taking part in rounds
   participants-dropped: many clients {are} no longer taking part in rounds
+  follower-stuck: "{subjects} {is} stuck behind the leader"
   partial-missing: "{subjects} {is} submitting no partials"

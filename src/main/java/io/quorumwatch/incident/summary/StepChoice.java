@@ -85,7 +85,7 @@ record StepChoice(IncidentSummary summary) {
     /** Lost entries need this step, even if their cause is only a guess or has ended. */
     private boolean limitsLoss(@Nullable FirstStep step) {
         return step != null
-                && step.actions().stream().anyMatch(action -> "pause-writes".equals(action.command()))
+                && step.actions().stream().anyMatch(action -> "backup".equals(action.command()))
                 && summary.incident().conditions().stream()
                         .anyMatch(each -> each.firing() && each.condition().equals(Condition.HISTORY_REWRITTEN.key()));
     }

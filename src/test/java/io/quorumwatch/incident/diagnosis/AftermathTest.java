@@ -37,7 +37,7 @@ class AftermathTest {
         assertThat(first().next())
                 .doesNotContain("Wait for the remaining conditions")
                 .contains("Still firing: history-rewritten")
-                .contains("keep the logs and data");
+                .contains("Save the logs of all servers");
     }
 
     @Test

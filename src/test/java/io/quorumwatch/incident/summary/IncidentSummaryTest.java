@@ -295,8 +295,8 @@ class IncidentSummaryTest {
     void theStepForLostEntriesComesBeforeAGuessEvenIfItsCauseHasEnded() {
         conditions = List.of("history-rewritten", "member-lagging");
         List<String> none = List.of();
-        Action pause = new Action(Action.Kind.RUN, none, 0, List.of(), "pause-writes", false, false);
-        FirstStep step = new FirstStep("Stop the clients that write.", false, false, List.of(pause), List.of());
+        Action pause = new Action(Action.Kind.RUN, none, 0, List.of(), "backup", false, false);
+        FirstStep step = new FirstStep("Keep the logs and data.", false, false, List.of(pause), List.of());
         RankedCause ended = new RankedCause(
                 "member-stopped",
                 Likelihood.LIKELY,
