@@ -37,11 +37,12 @@ netsy: [leader-absent, leader-multiple, leader-churn, outages-repeated, election
   crash-loop, watcher-blind, cluster-not-ready, quorum-rollbacks, replicas-ineligible,
   replica-receipts-stale, replica-data-gap, sync-writes-late, quorum-writes-slow,
   commits-failing, database-write-failed, uploads-conflicting, replica-writes-failing,
-  flushes-failing, object-storage-failing, object-storage-lag, chunk-buffer-pressure,
-  object-storage-slow, object-storage-reads-failing, storage-retry-pressure, peer-retry-pressure,
-  primary-elections-failing, primary-election-slow, registration-slow, registration-retrying,
-  node-deregistered, local-db-rebuilt, compaction-failing, compaction-slow, compaction-blocked,
-  compaction-stopped, snapshot-failing, snapshot-stale, proxy-requests-failing, client-requests-slow]
+  flushes-failing, object-storage-failing, object-storage-gap, object-storage-lag,
+  chunk-buffer-pressure, object-storage-slow, object-storage-reads-failing, storage-retry-pressure,
+  peer-retry-pressure, primary-elections-failing, primary-election-slow, registration-slow,
+  registration-retrying, node-deregistered, local-db-rebuilt, compaction-failing,
+  compaction-slow, compaction-blocked, compaction-stopped, snapshot-failing, snapshot-stale,
+  proxy-requests-failing, client-requests-slow]
 nomad: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
   history-diverging, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,

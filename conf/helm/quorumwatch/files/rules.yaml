@@ -800,7 +800,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Nodes disagree about a message on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'The source chain''s node does not have the referenced log, but conflicts with another node or does not call that block safe. It may be on an abandoned fork. This text quotes default thresholds; the cluster''s may differ. Compare the hash of the referenced block on the source chain''s node and on an independent node before you act on the message. If the hashes differ, fix the source node''s sync. If they match, the message is invalid: enable the interop filter''s failsafe. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'The source chain''s node does not have the referenced log, but conflicts with another node or does not call that block safe. It may be on an abandoned fork. This text quotes default thresholds; the cluster''s may differ. Compare the source block''s hash on each node of its chain and on an independent one, before you act on the message. Fix the sync of each node whose hash differs from the independent one''s. If all match, the message is invalid: enable the interop filter''s failsafe. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchNotifierFailing
         expr: quorumwatch:condition_firing:alerting{condition="notifier-failing"}
         labels:
@@ -822,6 +822,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node cannot write to object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: More than 2 consecutive chunk writes have failed. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchObjectStorageGap
+        expr: quorumwatch:condition_firing:alerting{condition="object-storage-gap"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Object storage lacks some committed records{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'A Primary resigned without flushing its buffer, after it had stored a later record. No snapshot has been created since. This text quotes default thresholds; the cluster''s may differ. Back up the data directory of each node. Restart none until the Primary''s next snapshot has stored the records: a restarted node can discard its database, and then cannot load. Keep writes running, because only a write that reaches a `snapshot` threshold of Netsy''s configuration starts one. Meanwhile, route clients away from the nodes that fail or are missing records. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchObjectStorageLag
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-lag"}
         labels:

@@ -65,6 +65,19 @@ causes:
           Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Do not restart {member}
           until its records are in object storage.
         action: {repair: storage}
+  object-storage-gap:
+    summary: Object storage lacks records that a former Primary never flushed. Only the nodes' databases have them.
+    when: [object-storage-gap]
+    scope: cluster
+    data-at-risk: true
+    remedy:
+      brief: Back up the data directory of each node. Restart none until the Primary's next snapshot has stored the records.
+      step: >-
+        Back up the data directory of each node. Restart none until the Primary's next snapshot has stored the records: a restarted node can
+        discard its database, and then cannot load. Keep writes running, because only a write that reaches a `snapshot` threshold of Netsy's
+        configuration starts one. Meanwhile, route clients away from the nodes that fail or are missing records.
+      action: {run: backup, of: all}
+      then: {run: divert-clients, of: none}
   sync-writes-late:
     summary: Object storage is too slow for synchronous writes, which queue on the Primary until their clients give up.
     when: [sync-writes-late]
@@ -185,6 +198,10 @@ causes:
           {member} is in the registration stage. Check that it reaches the Elector and object storage, and
           {log:loading_stage|regist|elector}.
         action: {inspect: [network, storage, log]}
+      - if: [detail.awaits_primary=true, primary-elections-failing]
+        step: >-
+          {restart}, using SIGKILL. It waits for the former Primary, and meanwhile ignores elections and SIGTERM.
+        action: {restart: member}
       - if: [leader-absent]
         brief: >-
           {log-tail} to see whether it only lacks a Primary.
@@ -229,8 +246,9 @@ causes:
         then: {inspect: network, of: voters}
   primary-not-replaced:
     summary: The Primary has stepped down, but the Elector runs no election.
-    proof: All nodes report that they are healthy Replicas, and the Elector that it runs no election.
-    explains: [leader-absent, progress]
+    proof: All nodes are healthy Replicas or wait to finish loading, and the Elector runs no election.
+    scope: cluster
+    explains: [leader-absent, member-booting, quorum-lost, quorum-margin, progress]
     remedy:
       brief: >-
         {restart}, which forces an election.
@@ -388,4 +406,6 @@ headlines:
   sync-writes-late: object storage {is} too slow for synchronous writes
   node-self-degraded: "{subjects} {is} marked as degraded"
   replica-data-gap: "{subjects} {is} missing records"
+  node-deregistered: the Elector {subjects} dropped another node, whose heartbeats had stopped
+  object-storage-gap: object storage {is} missing some committed records
   loading-stuck: "{subjects} {is} stuck loading"

@@ -58,7 +58,7 @@ questions:
   storage:
     ask: Does object storage keep up?
     given: service
-    conditions: [object-storage-behind, object-storage-failing, flushes-failing]
+    conditions: [object-storage-behind, object-storage-failing, flushes-failing, object-storage-gap]
     also: [object-storage-slow, object-storage-lag, object-storage-reads-failing, chunk-buffer-pressure, snapshot-failing, snapshot-stale]
     figures: ["an upload takes {seconds:object-storage-slow}", "{buffered-records} records buffered for {seconds:storage-delay}"]
   compaction:
@@ -182,6 +182,12 @@ group-signals:
   watch-revision: [{metrics: [netsy_watch_min_revision]}]
   # Failed chunk writes since the last successful one.
   consecutive-storage-errors: [{metrics: [netsy_object_storage_writes_total], how: derived}]
+  # 1 if the latest flush succeeded, or the node is a Replica.
+  flush-settled: [{metrics: [netsy_state_health, netsy_object_storage_writes_total], how: derived}]
+  # 1 while a Primary that has just resigned may still flush its buffer.
+  late-flush-due: [{metrics: [netsy_state_health, netsy_object_storage_writes_total], how: derived}]
+  # 1 on all nodes while object storage lacks records that a former Primary never flushed.
+  storage-gap: [{metrics: [netsy_state_health, netsy_object_storage_writes_total], how: derived}]
   # Seconds from a Replica's last receipt to the Primary's last write. The receipt age itself grows on an idle cluster.
   receipt-delay: [{metrics: [netsy_replica_receipt_age_seconds], how: derived}]
   cluster-size: [{metrics: [netsy_info], how: derived}]
@@ -367,6 +373,7 @@ rules:
     concern: raft
     value: {rate: flush-errors, window: 45s}
     above: 0
+    when: [{value: flush-settled, below: 1}]
     for: {warning: 1m, page: 3m}
     summary: "{member} cannot flush its chunk buffer"
     description: Flushes keep failing, so committed records exist only on the nodes.
@@ -377,6 +384,17 @@ rules:
     for: {warning: 0s, page: 3m}
     summary: "{member} cannot write to object storage"
     description: More than {threshold} consecutive chunk writes have failed.
+  # It waits for a Primary, so that the step of an outage restores service first. Restart advice reads the signal.
+  object-storage-gap:
+    concern: raft
+    scope: leader
+    value: storage-gap
+    above: 0
+    for: {page: 10s, clear-after: 5s}
+    keep-firing: true
+    worsened-by-restart: none
+    summary: Object storage lacks some committed records
+    description: A Primary resigned without flushing its buffer, after it had stored a later record. No snapshot has been created since.
   object-storage-behind: {scope: leader, value: storage-delay, above: storage-delay-seconds}
   object-storage-lag:
     concern: raft
@@ -570,12 +588,23 @@ restart-advice:
       of: any
       above: flush-overdue-seconds
       message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Check the storage first.
+    - signal: late-flush-due
+      of: any
+      message: The former Primary {member} may still flush records that object storage lacks, and a restart can stop that. This ends within 70 s.
+    - signal: storage-gap
+      of: any
+      only-with-leader: true
+      message: &storage-gap >-
+        Object storage lacks records that only the nodes have, and a restarted node can discard its copy. Back up the data directory of each
+        node. This ends with the Primary's next snapshot.
     - signal: elector
       only-with-leader: true
       message: >-
         {member} is the Elector. Restarting it also takes the Primary down and can leave the Replicas degraded. This lasts until another
         node is the Elector, so plan for a write outage.
   warn:
+    - signal: storage-gap
+      message: Back up the data directory of {member} first, because object storage lacks some of its records.
     - signal: leads
       message: The Replicas can degrade when they lose the Primary, and then each needs a restart too.
     - message: Pause writes first, because a node that restarts under writes can miss records or fail to start.
@@ -595,18 +624,20 @@ restart-advice:
          primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure, proposals-failing,
          proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping, member-down, member-unstable, crash-loop]
     - conditions: [replica-data-gap]
-      refuse: [*unflushed]
+      refuse: [*unflushed, {signal: storage-gap, message: *storage-gap}]
       despite: &degraded
         [member-degraded, replica-data-gap, member-down, member-booting, lead-change-stuck, quorum-margin, quorum-lost, leader-absent,
          election-fruitless, primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure,
          proposals-failing, proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping,
-         database-write-failed, crash-loop]
+         database-write-failed, crash-loop, bond-missing]
     - {signal: degraded, despite: *degraded}
     # Only a restart makes the Elector forget a Primary that has resigned.
     - cause: primary-not-replaced
-      despite:
+      despite: &no-primary
         [leader-absent, no-serving-member, cluster-not-ready, member-not-serving, bond-missing, partition, quorum-margin, proposals-failing,
-         proxy-requests-failing, peer-retry-pressure, replica-receipts-stale]
+         proxy-requests-failing, peer-retry-pressure, replica-receipts-stale, member-booting, quorum-lost, election-fruitless,
+         primary-elections-failing, server-registry-incomplete, node-deregistered, member-unstable, crash-loop]
+    - {cause: loading-stuck, despite: *no-primary}
     # The Primary needs no Replica: without receipts it writes to object storage.
     - fault: failing
       despite:

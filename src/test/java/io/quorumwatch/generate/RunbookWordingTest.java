@@ -25,7 +25,8 @@ class RunbookWordingTest {
 
     private static final Set<String> ACRONYMS = Set.of(
             "API", "CORRUPT", "CPU", "DHT", "DNS", "GET", "HTTP", "IP", "JSON", "LAN", "MB", "MR_TD", "NOSPACE", "NTP",
-            "RPC", "DCS", "HTTPS", "REST", "SIGTERM", "TLS", "URL", "WAL", "ACL", "SIGHUP", "TCP", "UDP", "MTU");
+            "RPC", "DCS", "HTTPS", "REST", "SIGTERM", "SIGKILL", "TLS", "URL", "WAL", "ACL", "SIGHUP", "TCP", "UDP",
+            "MTU");
 
     @TempDir
     private Path directory;

@@ -40,6 +40,27 @@ class HarmlessAdviceTest {
     }
 
     @Test
+    void nodesThatWaitForAResignedPrimaryRestartAfterTheElector() {
+        Replayed replayed = Replayed.of("findings/netsy/started-after-resignation");
+
+        assertThat(replayed.advice())
+                .filteredOn(change -> change.advice().reason() == RestartAdvice.Reason.RECOMMENDED)
+                .extracting(change -> change.member())
+                .startsWith("node-2");
+        assertApproved(replayed, "node-1", 70, 85);
+        assertApproved(replayed, "node-3", 100, 112);
+        assertThat(replayed.fired()).doesNotContain("object-storage-gap");
+    }
+
+    @Test
+    void adviceDoesNotCallTheStartOfAFencedServerHarmless() {
+        assertThat(Replayed.of("lab-consul/own-cluster").advice())
+                .filteredOn(change -> change.advice().reason() == RestartAdvice.Reason.ALREADY_DOWN)
+                .last()
+                .satisfies(change -> assertThat(change.advice().message()).contains("Do not start it as it is"));
+    }
+
+    @Test
     void onlyTheZipnetServerWithTheExpiredTicketMayRestart() {
         Replayed replayed = Replayed.of("findings/zipnet/ticket-renewed");
 

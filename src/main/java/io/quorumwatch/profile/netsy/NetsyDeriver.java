@@ -2,6 +2,7 @@ package io.quorumwatch.profile.netsy;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.Deriver;
@@ -35,6 +36,8 @@ public final class NetsyDeriver implements Deriver {
 
     private final Map<String, StorageErrors> storageErrors = new HashMap<>();
     private final Map<String, Rebuilds> rebuilds = new HashMap<>();
+    private final Map<String, Flushes> flushes = new HashMap<>();
+    private final StorageGap storageGap = new StorageGap();
     private final int configuredSize;
     private int memberCount;
     private @Nullable String learnedId;
@@ -55,6 +58,8 @@ public final class NetsyDeriver implements Deriver {
         if (restarted) {
             storageErrors.remove(member);
             rebuilds.remove(member);
+            flushes.remove(member);
+            storageGap.restarted(member);
         }
         if (!isOurs(member, said.clusterId())) {
             streams.forget(member);
@@ -85,11 +90,7 @@ public final class NetsyDeriver implements Deriver {
         Signals.Builder signals = new Signals.Builder();
         if (!page.samples(NetsyPage.HEALTH).isEmpty()) {
             signals.set(Signal.IN_GROUP, said.loading() ? 0 : 1);
-            signals.set(
-                    StorageErrors.SIGNAL,
-                    storageErrors
-                            .computeIfAbsent(member, name -> new StorageErrors())
-                            .update(page, now));
+            addStorageSignals(member, page, now, signals);
         }
         signals.set("cluster-size", size);
         if (said.active() && NetsyPage.sum(page, "netsy_primary_write_path") > 0) {
@@ -106,6 +107,24 @@ public final class NetsyDeriver implements Deriver {
         signals.set(
                 "receipt-delay", streams.receiptDelay(NetsyPage.sum(page, "netsy_replica_receipt_age_seconds"), now));
         return signals;
+    }
+
+    private void addStorageSignals(String member, PageIndex page, Instant now, Signals.Builder signals) {
+        StorageErrors errors = storageErrors.computeIfAbsent(member, name -> new StorageErrors());
+        signals.set(StorageErrors.SIGNAL, errors.update(page, now));
+        Flushes own = flushes.computeIfAbsent(member, name -> new Flushes());
+        own.update(page);
+        signals.set("flush-settled", own.areSettled() ? 1 : 0);
+        storageGap.update(member, own, NetsyPage.sum(page, "netsy_primary_snapshot_age_seconds"), now);
+        signals.set("storage-gap", storageGap.isOpen() ? 1 : 0);
+        signals.set("late-flush-due", storageGap.isLateFlushDue(member, now) ? 1 : 0);
+    }
+
+    @Override
+    public void resume(Instant until, List<Verdict> active) {
+        active.stream()
+                .filter(verdict -> verdict.condition().equals(StorageGap.CONDITION))
+                .forEach(verdict -> storageGap.resume(verdict.since()));
     }
 
     /** Whether the node is of the cluster that is meant: the configured one, or the one that most nodes are of. */
@@ -137,6 +156,8 @@ public final class NetsyDeriver implements Deriver {
         streams.keepOnly(members);
         storageErrors.keySet().retainAll(members);
         rebuilds.keySet().retainAll(members);
+        flushes.keySet().retainAll(members);
+        storageGap.keepOnly(members);
         memberCount = members.isEmpty() ? memberCount : members.size();
     }
 }

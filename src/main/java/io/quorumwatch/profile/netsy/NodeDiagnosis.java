@@ -19,7 +19,7 @@ import java.util.List;
 /** Faults of a single node that no condition proves by itself: stuck loading, a failed start, and a Primary that object storage took down. */
 public final class NodeDiagnosis implements Diagnosis {
 
-    private static final String LOADING = "loading-stuck";
+    static final String LOADING = "loading-stuck";
     private static final String BOOTSTRAP = "bootstrap-failed";
     private static final String STORAGE = "object-storage-failing";
 
@@ -37,7 +37,9 @@ public final class NodeDiagnosis implements Diagnosis {
                             stuck,
                             logged(node, "loading-stage-started"),
                             List.of(),
-                            () -> Step.of(LOADING, node).with("stage", stage(node)))
+                            () -> Step.of(LOADING, node)
+                                    .with("stage", stage(node))
+                                    .with("awaits_primary", awaitsPrimary(node, now)))
                     .provenBy(stuck));
             hypotheses.add(stoppedByStorage(node));
             hypotheses.add(failedStart(node));
@@ -88,13 +90,19 @@ public final class NodeDiagnosis implements Diagnosis {
                 () -> "no start of " + node.name() + " has failed since it last loaded");
     }
 
-    private static Fact stuckLoading(MemberCase node, Instant now) {
+    static Fact stuckLoading(MemberCase node, Instant now) {
         // A node of another cluster has not joined either, but none of its state is read.
         boolean ours = !Double.isNaN(node.signal(Signal.DEGRADED));
         return Fact.of(
                 ours && node.outsideFor(NORMAL_LOADING, now),
                 () -> node.name() + " is still in the " + stage(node) + " stage of loading",
                 () -> node.name() + " is not stuck loading");
+    }
+
+    /** A loading node retries the Primary of its registration every second, and never learns of another. */
+    private static boolean awaitsPrimary(MemberCase node, Instant now) {
+        LogEvent retry = node.events().lastEvent("stream-ended");
+        return retry != null && now.isBefore(retry.at().plus(NORMAL_LOADING));
     }
 
     private static String stage(MemberCase node) {

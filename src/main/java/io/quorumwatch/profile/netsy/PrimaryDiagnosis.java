@@ -31,6 +31,12 @@ public final class PrimaryDiagnosis implements Diagnosis {
 
     @Override
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
+        if (other.cause().equals(NodeDiagnosis.LOADING)) {
+            return file.committee().stream()
+                    .flatMap(node -> noElection(file, node, now).required().stream())
+                    .filter(Fact::isTrue)
+                    .toList();
+        }
         if (!other.cause().equals(Cause.NETWORK_PARTITION)) {
             return List.of();
         }
@@ -69,20 +75,42 @@ public final class PrimaryDiagnosis implements Diagnosis {
 
     /** The Elector only elects when it has no Primary on record, and does not notice one that stepped down but still sends heartbeats. */
     private static Hypothesis noElection(CaseFile file, MemberCase node, Instant now) {
-        boolean allHealthyReplicas = file.committee().stream()
-                .allMatch(each -> each.signal(Signal.IN_GROUP) == 1
-                        && each.signal(Signal.DEGRADED) == 0
-                        && each.signal(Signal.CHANGES_LEAD) == 0
-                        && each.signal(Signal.LEADS) == 0);
+        List<MemberCase> waiting = waitingForPrimary(file, now);
+        boolean allReplicas =
+                file.committee().stream().allMatch(each -> isHealthyReplica(each) || waiting.contains(each));
         boolean electing = node.signal(Signal.HEARS_LEADER) == 0;
-        boolean overdue = file.verdicts().firing(now).stream().anyMatch(Condition.LEADER_ABSENT::isOf);
+        boolean overdue =
+                !waiting.isEmpty() || file.verdicts().firing(now).stream().anyMatch(Condition.LEADER_ABSENT::isOf);
         return hypothesis(
                 "primary-not-replaced",
                 node,
                 Fact.of(
-                        node.signal(Signal.ELECTOR) == 1 && allHealthyReplicas && overdue && !electing,
-                        () -> "all nodes are healthy Replicas, and the Elector " + node.name() + " runs no election",
+                        node.signal(Signal.ELECTOR) == 1
+                                && isHealthyReplica(node)
+                                && allReplicas
+                                && overdue
+                                && !electing,
+                        () -> "all nodes are Replicas, and the Elector " + node.name() + " runs no election",
                         () -> node.name() + " is not withholding an election"));
+    }
+
+    private static boolean isHealthyReplica(MemberCase node) {
+        return node.signal(Signal.IN_GROUP) == 1
+                && node.signal(Signal.DEGRADED) == 0
+                && node.signal(Signal.CHANGES_LEAD) == 0
+                && node.signal(Signal.LEADS) == 0;
+    }
+
+    /** A node cannot finish loading while the Elector refers it to a Primary that has resigned. Only a Primary stores chunks. */
+    private static List<MemberCase> waitingForPrimary(CaseFile file, Instant now) {
+        boolean resigned = file.committee().stream()
+                .anyMatch(node -> isHealthyReplica(node)
+                        && NodeDiagnosis.lastSignals(node).get("storage-writes") > 0);
+        return resigned && file.state().service(now).fails()
+                ? file.committee().stream()
+                        .filter(node -> NodeDiagnosis.stuckLoading(node, now).isTrue())
+                        .toList()
+                : List.of();
     }
 
     private static Hypothesis hypothesis(String cause, MemberCase node, Fact proof) {

@@ -26,7 +26,7 @@ final class StorageErrors {
     double update(PageIndex metrics, Instant now) {
         double newErrors = total(metrics, "error");
         double newSuccesses = total(metrics, "success");
-        double newFlushErrors = sum(metrics, WRITES, Map.of("kind", "chunk", "mode", "async", "result", "error"));
+        double newFlushErrors = chunkWrites(metrics, "async", "error");
         // Each write that was queued during a fault is retried forever with the same revision. The first to succeed
         // makes the Primary resign, and the others then conflict with it. None of them was acknowledged to a client.
         boolean onlyConflicts = consecutive == 0 && newFlushErrors == flushErrors && isReplicaWithoutBuffer(metrics);
@@ -44,7 +44,11 @@ final class StorageErrors {
         return consecutive;
     }
 
-    private static boolean isReplicaWithoutBuffer(PageIndex metrics) {
+    static double chunkWrites(PageIndex metrics, String mode, String result) {
+        return sum(metrics, WRITES, Map.of("kind", "chunk", "mode", mode, "result", result));
+    }
+
+    static boolean isReplicaWithoutBuffer(PageIndex metrics) {
         return sum(metrics, "netsy_state_primary", Map.of("state", "replica")) > 0
                 && sum(metrics, "netsy_primary_chunk_buffer_records", Map.of()) == 0;
     }

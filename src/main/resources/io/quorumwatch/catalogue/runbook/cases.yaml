@@ -32,6 +32,7 @@
 # By the detail in its `if` or `unless`.
 "accepting": new connections succeed again
 "all_needed": service needs several stopped members
+"awaits_primary": it waits for the former Primary
 "last_primary": all have stopped, and it led last
 "needed": the quorum needs it
 "unanswered": new connections hang

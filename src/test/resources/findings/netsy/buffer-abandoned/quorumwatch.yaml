@@ -1,0 +1,26 @@
+clusters:
+- name: shop
+  profile: netsy
+  poll-every: 1s
+  scrape-timeout: 900ms
+  critical: true
+  probe-every: 10s
+  reconnect-every: 30s
+  not-ready-on-page: false
+  write-check: {every: 10s}
+  parameters: {election-timeout: 5s, secure-client-port: 2378}
+  thresholds:
+    compaction-stopped: {above: '100.0', warning: 10s}
+  members:
+  - name: node-1
+    role: node
+    metrics: http://127.0.0.11:8080/metrics
+    logs: {file: node-1.log}
+  - name: node-2
+    role: node
+    metrics: http://127.0.0.12:8080/metrics
+    logs: {file: node-2.log}
+  - name: node-3
+    role: node
+    metrics: http://127.0.0.13:8080/metrics
+    logs: {file: node-3.log}
