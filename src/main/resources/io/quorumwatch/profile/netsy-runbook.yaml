@@ -71,9 +71,9 @@ causes:
     scope: cluster
     data-at-risk: true
     remedy:
-      brief: Back up the data directory of each node. Restart none until the Primary's next snapshot has stored the records.
+      brief: Back up the data directory of each node. Do not restart any until the Primary's next snapshot has stored the records.
       step: >-
-        Back up the data directory of each node. Restart none until the Primary's next snapshot has stored the records: a restarted node can
+        Back up the data directory of each node. Do not restart any until the Primary's next snapshot has stored the records: a restarted node can
         discard its database, and then cannot load. Keep writes running, because only a write that reaches a `snapshot` threshold of Netsy's
         configuration starts one. Meanwhile, route clients away from the nodes that fail or are missing records.
       action: {run: backup, of: all}

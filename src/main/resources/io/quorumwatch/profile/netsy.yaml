@@ -590,7 +590,7 @@ restart-advice:
       message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Check the storage first.
     - signal: late-flush-due
       of: any
-      message: The former Primary {member} may still flush records that object storage lacks, and a restart can stop that. This ends within 70 s.
+      message: The former Primary {member} may still flush records that object storage lacks, and a restart can prevent that. This ends within 70 s.
     - signal: storage-gap
       of: any
       only-with-leader: true

@@ -93,13 +93,6 @@ causes:
       step: If clients send and nothing is forwarded, {restart}.
       action: {inspect: [network, clients, log]}
       then: {restart: member}
-  follower-stuck:
-    summary: A follower applies no entries, as when its state sync never ends after a change of leader. A round needs every server.
-    proof: Rounds have stalled, and its index has stood still below the leader's for 30 s, although all servers are bonded.
-    explains: [progress, rounds]
-    remedy:
-      step: Save the log of {member}, then {restart}. It reloads its state from the leader.
-      action: {restart: member}
   partial-missing:
     summary: A running, bonded server submits no partials. A round needs one from every server.
     proof: The other servers have submitted theirs, while the committee is healthy.
@@ -141,6 +134,10 @@ causes:
         restart {detail.remaining} with the new value, one at a time, each only when the previous one runs again. No round finalizes until all servers agree.
       action: {inspect: configuration, of: voters}
       then: {restart: detail.remaining}
+  member-frozen:
+    proof: >-
+      It accepts connections but has not responded for 8 s, and its peers have lost it. Or its counters stand still. Or rounds stall, and its
+      index has stood still below the leader's for 30 s although all servers are bonded.
   wrong-group:
     remedy:
       check: >-
@@ -217,9 +214,12 @@ remedies:
   escalation:
     step: Keep the logs of {member} and escalate to the zipnet maintainers.
     action: {escalate: member}
+  member-frozen.stuck:
+    step: Save the log of {member}, then {restart}. It reloads its state from the leader.
+    action: {restart: member}
   # Without clients the leader commits nothing, so stopping them would prolong the outage.
   history-rewritten.first:
-    step: Save the logs of all servers, and restart none yet. Keep the clients running, because the servers can agree again only after new commits.
+    step: Save the logs of all servers, and do not restart any yet. Keep the clients running, because the servers can agree again only after new commits.
     action: {run: backup, of: voters}
   unknown.late-member:
     brief: >-
@@ -293,5 +293,5 @@ headlines:
   aggregate-missing: the aggregator's output {is} not reaching the servers
   clients-absent: too few clients {are} taking part in rounds
   participants-dropped: many clients {are} no longer taking part in rounds
-  follower-stuck: "{subjects} {is} stuck behind the leader"
+  member-frozen.stuck: "{subjects} {is} stuck behind the leader"
   partial-missing: "{subjects} {is} submitting no partials"

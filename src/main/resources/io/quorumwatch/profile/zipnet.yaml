@@ -143,7 +143,7 @@ restart-advice:
         [leader-multiple, bond-missing, partition, quorum-margin, member-not-serving, no-serving-member, member-lagging, catch-up-stuck,
          commit-frozen, round-stall, cluster-not-ready]
     # Several stuck followers would otherwise wait for each other.
-    - cause: follower-stuck
+    - cause: member-frozen
       despite: [quorum-margin, leader-churn, bond-flapping, cluster-not-ready, member-unstable, crash-loop]
   warn:
     - {roles: [committee, aggregator], outage: true, message: "Rounds stop while {member} is down."}

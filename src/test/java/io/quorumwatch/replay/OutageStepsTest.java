@@ -32,9 +32,9 @@ class OutageStepsTest {
         "lab-netsy/storage-down, 50, object-storage-failing, REPAIR",
         "lab-netsy/storage-down, 110, primary-not-replaced, RESTART",
         "findings/zipnet/ticket-renewed, 85, attestation-expired, RESTART",
-        "findings/zipnet/follower-stuck, 100, follower-stuck, RESTART",
-        "recordings/mosaik/leader-pause-plain-5, 120, follower-stuck, RESTART",
-        "recordings/mosaik/all-pause-3, 90, follower-stuck, RESTART",
+        "findings/zipnet/follower-stuck, 100, member-frozen, RESTART",
+        "recordings/mosaik/leader-pause-plain-5, 120, member-frozen, RESTART",
+        "recordings/mosaik/all-pause-3, 90, member-frozen, RESTART",
         "findings/patroni/recovered-cause-first, 335, dcs-unreachable, INSPECT",
         "findings/patroni/nofailover, 70, no-successor, START",
         "findings/netsy/certificates-renewed, 160, certificate-expired, REPAIR"
@@ -55,7 +55,7 @@ class OutageStepsTest {
                 .containsExactly("backup");
         assertThat(Replayed.of(recording).incidents())
                 .flatExtracting(Incident::causes)
-                .noneMatch(cause -> cause.cause().equals("follower-stuck"));
+                .noneMatch(cause -> cause.next().contains("Save the log of"));
     }
 
     @Test

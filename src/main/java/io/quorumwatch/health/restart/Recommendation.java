@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.health.MemberState;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
@@ -58,6 +59,10 @@ final class Recommendation {
 
     /** Whether the cluster already does not serve, and no other voter is away, so that members restart one at a time. */
     boolean allowsRepair(RestartPolicy.Repair repair, RestartConditions conditions) {
+        if (Cause.MEMBER_FROZEN.equals(repair.cause()) && now.isBefore(quorum.targetFailureConfirmedAt())) {
+            // A member that has just resumed needs no restart.
+            return false;
+        }
         boolean mayBoot = repair.despite().contains(Condition.MEMBER_BOOTING.key());
         return causes.stream().anyMatch(cause -> cause.cause().equals(repair.cause()))
                 && (state.service(now).fails() || conditions.roundsAreStalled())

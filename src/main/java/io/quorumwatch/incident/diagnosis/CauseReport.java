@@ -50,7 +50,8 @@ final class CauseReport {
     private final List<List<String>> restartChoices = new ArrayList<>();
 
     /** Entries with the same key are reported as one cause with several subjects. */
-    private record GroupKey(String cause, Likelihood likelihood, boolean proven, Phase phase, boolean voter) {}
+    private record GroupKey(
+            String cause, String headline, Likelihood likelihood, boolean proven, Phase phase, boolean voter) {}
 
     private record NextStep(String text, @Nullable FirstStep first, boolean disruptive, List<String> restarts) {}
 
@@ -244,7 +245,7 @@ final class CauseReport {
                     next.text(),
                     group.stream().flatMap(this::conditions).distinct().sorted().toList(),
                     key.phase() == Phase.ENDED,
-                    Headlines.of(file.plan().catalogue()).render(file, key.cause(), subjects, key.phase()),
+                    Headlines.of(file.plan().catalogue()).render(file, key.headline(), subjects, key.phase()),
                     next.disruptive(),
                     group.stream().allMatch(entry -> entry.role() == Role.ALTERNATIVE),
                     next.restarts(),
@@ -258,6 +259,7 @@ final class CauseReport {
         MemberCase member = file.member(candidate.id().subject());
         return new GroupKey(
                 candidate.id().cause(),
+                Headlines.of(file.plan().catalogue()).keyOf(candidate),
                 candidate.likelihood(),
                 candidate.isProven(),
                 candidate.phase() == Phase.UNCONFIRMED ? Phase.PRESENT : candidate.phase(),

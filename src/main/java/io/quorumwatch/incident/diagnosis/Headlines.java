@@ -34,6 +34,13 @@ final class Headlines {
         return catalogue.parsed(Headlines.class, Headlines::new);
     }
 
+    /** The key of the cause's headline. A variant of its step can have its own. */
+    String keyOf(Candidate cause) {
+        String key = cause.id().cause();
+        String variant = cause.step().remedy();
+        return variant.startsWith(key + ".") && templates.containsKey(variant) ? variant : key;
+    }
+
     /** Returns null for the cause {@code unknown}. */
     @Nullable
     String render(CaseFile file, String cause, List<String> subjects, Phase phase) {

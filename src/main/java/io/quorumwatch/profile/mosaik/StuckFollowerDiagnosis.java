@@ -8,6 +8,7 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Serving;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.List;
 /** A follower that holds up every round because it applies no entries, although nothing separates it from the leader. */
 public final class StuckFollowerDiagnosis implements Diagnosis {
 
-    private static final String CAUSE = "follower-stuck";
+    private static final String STEP = Cause.MEMBER_FROZEN + ".stuck";
 
     /** While rounds stall, a follower misses only a few entries, and their state sync takes under a second. */
     private static final Duration STUCK_AFTER = Duration.ofSeconds(30);
@@ -27,7 +28,11 @@ public final class StuckFollowerDiagnosis implements Diagnosis {
         Fact healthy = CommitteeFacts.healthy(file);
         return file.committee().stream()
                 .map(server -> Hypothesis.proven(
-                        CAUSE, server.name(), List.of(stuck(file, server, now), healthy), () -> Step.of(CAUSE, server)))
+                        Cause.MEMBER_FROZEN,
+                        server.name(),
+                        List.of(stuck(file, server, now), healthy),
+                        () -> Step.of(STEP, server)))
+                .filter(Hypothesis::isProven)
                 .toList();
     }
 
