@@ -219,8 +219,9 @@ final class TrackedCause {
             return file.state().service(now).fails() ? Step.of("unknown.cluster-waiting") : null;
         }
         if (evidenceGoneAt == null || keepsStopped(member.name())) {
-            String stopped = id().cause() + Runbook.STOPPED;
-            return Step.of(file.runbook().remedies().containsKey(stopped) ? stopped : "unknown.unreachable", member);
+            String cause = id().cause();
+            return Step.of(
+                    file.runbook().keepsStopped(cause) ? cause + Runbook.STOPPED : "unknown.unreachable", member);
         }
         Serving serving = file.state().serving(member.name(), now);
         return !member.looked() || serving.serves() || serving.reason() == Serving.Reason.LEARNER

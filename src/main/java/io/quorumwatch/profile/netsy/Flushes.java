@@ -31,7 +31,7 @@ final class Flushes {
         return resigned || (successes > 0 && !lastFailed);
     }
 
-    /** A Replica flushes nothing, and the next Primary uploads only what is newer than the latest stored revision. */
+    /** Unless a late flush follows, the records stay missing: the next Primary uploads only what is newer than the latest stored revision. */
     boolean leftGap() {
         return overtaken && resigned;
     }
