@@ -43,7 +43,8 @@ questions:
     given: service
     conditions: [quorum-writes-lost]
     also: [quorum-rollbacks]
-    at-least: {quorum-writes: 1}
+    # A single node always writes synchronously.
+    at-least: {quorum-writes: has-replicas}
     figures: ["quorum writes on {who:quorum-path}", "synchronous writes to object storage on {who:sync-path}"]
     without-figures: needs a first write on this Primary
   write-time:
@@ -191,6 +192,7 @@ group-signals:
   # Seconds from a Replica's last receipt to the Primary's last write. The receipt age itself grows on an idle cluster.
   receipt-delay: [{metrics: [netsy_replica_receipt_age_seconds], how: derived}]
   cluster-size: [{metrics: [netsy_info], how: derived}]
+  has-replicas: [{metrics: [netsy_info], how: derived}]
   uptime: [{metrics: [netsy_process_start_time_seconds], how: derived}]
   # Seconds since the process last rebuilt its database.
   rebuild-age: [{metrics: [netsy_state_health, netsy_local_db_rebuilds_total], how: derived}]

@@ -93,6 +93,7 @@ public final class NetsyDeriver implements Deriver {
             addStorageSignals(member, page, now, signals);
         }
         signals.set("cluster-size", size);
+        signals.set("has-replicas", size > 1 ? 1 : 0);
         if (said.active() && NetsyPage.sum(page, "netsy_primary_write_path") > 0) {
             signals.set("last-write-replicas", NetsyPage.sum(page, "netsy_primary_healthy_replicas"));
         }
