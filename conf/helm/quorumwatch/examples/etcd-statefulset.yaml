@@ -4,7 +4,7 @@
 secrets: [etcd-client]
 
 config:
-  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/alerting.md.
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
   notify:
     alertmanagers: ["http://alertmanager-operated:9093"]
   clusters:

@@ -2,7 +2,7 @@
 # Patroni has no fixed member list, so a pod that is deleted and not replaced is no longer watched.
 
 config:
-  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/alerting.md.
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
   notify:
     alertmanagers: ["http://alertmanager-operated:9093"]
   clusters:

@@ -1,11 +1,11 @@
 # Watches Vault with Raft storage, as HashiCorp's chart installs it under the release name "vault" in the namespace "vault".
-# Enable Vault's metrics first; see src/docs/vault.md. With guard.enabled, a deleted pod must be unsealed before the next may go.
+# Enable Vault's metrics first; see src/docs/systems/vault.md. With guard.enabled, a deleted pod must be unsealed before the next may go.
 
 # A Secret in the agent's namespace, with ca.crt. Without TLS, remove it and the tls block.
 secrets: [vault-ca]
 
 config:
-  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/alerting.md.
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
   notify:
     alertmanagers: ["http://alertmanager-operated:9093"]
   clusters:

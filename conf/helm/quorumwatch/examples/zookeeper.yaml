@@ -2,7 +2,7 @@
 # The AdminServer must be on, and that chart's NetworkPolicy must let the agent reach ports 8080 and 2181.
 
 config:
-  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/alerting.md.
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
   notify:
     alertmanagers: ["http://alertmanager-operated:9093"]
   clusters:

@@ -1,5 +1,6 @@
 package io.quorumwatch;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** Checks the links and configuration examples of the README and the manual. */
@@ -22,7 +24,8 @@ class ManualTest {
 
     private static final Path README = Path.of("README.md");
     private static final Path MANUAL = Path.of("src/docs");
-    private static final String CODE_BLOCK = "(?s)```.*?```";
+    private static final Path INDEX = MANUAL.resolve("README.md");
+    private static final String CODE_BLOCK = "(?ms)^```.*?^```$";
     private static final String CLUSTER =
             "clusters: [{name: kv, profile: etcd, members: [{metrics: 'http://127.0.0.1:1'}]}]\n";
 
@@ -40,11 +43,12 @@ class ManualTest {
     }
 
     @Test
-    void theReadmeLinksToEveryTopLevelPage() throws IOException {
-        assertThat(Files.readString(README))
+    void theIndexLinksToEveryPage() throws IOException {
+        assertThat(Files.readString(README)).contains("(" + INDEX + ")");
+        assertThat(Files.readString(INDEX))
                 .contains(pages().stream()
-                        .filter(page -> MANUAL.equals(page.getParent()))
-                        .map(page -> "(" + page + ")")
+                        .filter(page -> page.getNameCount() == INDEX.getNameCount() + 1)
+                        .map(page -> "(" + MANUAL.relativize(page) + ")")
                         .toList());
     }
 
@@ -53,12 +57,32 @@ class ManualTest {
     void linksResolve(Path page) throws IOException {
         for (String link :
                 find("]\\((?!https?:)([^)]+)\\)", Files.readString(page).replaceAll(CODE_BLOCK, ""))) {
-            String[] parts = link.split("#", 2);
-            Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-            assertThat(target).exists();
-            if (parts.length == 2) {
-                assertThat(anchors(target)).as(link).contains(parts[1]);
+            assertResolves(
+                    link.startsWith("#")
+                            ? page + link
+                            : page.resolveSibling(link).toString());
+        }
+    }
+
+    /** Comments and messages name a page by its path from the root of the repository. */
+    @ParameterizedTest
+    @ValueSource(strings = {"conf", "scripts", "src/dist", "src/main", "src/test/java"})
+    void referencesInOtherFilesResolve(Path root) throws IOException {
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                for (String link : find("(src/docs/[\\w/-]+\\.md(?:#[\\w-]+)?)", Files.readString(file, ISO_8859_1))) {
+                    assertResolves(link);
+                }
             }
+        }
+    }
+
+    private static void assertResolves(String link) throws IOException {
+        String[] parts = link.split("#", 2);
+        Path target = Path.of(parts[0]);
+        assertThat(target).exists();
+        if (parts.length == 2) {
+            assertThat(anchors(target)).as(link).contains(parts[1]);
         }
     }
 

@@ -19,7 +19,7 @@ class SourcesTest {
 
     @Test
     void everyPlaceThatACommentNamesIsExplained() throws IOException {
-        String explained = Files.readString(Path.of("src/docs/architecture.md"));
+        String explained = Files.readString(Path.of("src/docs/contributing/architecture.md"));
         Set<String> named = new TreeSet<>();
         try (Stream<Path> files = Files.walk(Path.of("src/main"))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -21,10 +21,10 @@ class VersionTest {
                 "conf/helm/quorumwatch/Chart.yaml",
                 "conf/kubeadm/patches/etcd+json.yaml",
                 "conf/kubernetes/etcd-sidecar.yaml",
-                "src/docs/embedding.md",
-                "src/docs/installation.md",
-                "src/docs/kubernetes.md",
-                "src/docs/tutorial.md"
+                "src/docs/java/embedding.md",
+                "src/docs/start/installation.md",
+                "src/docs/recipes/kubernetes.md",
+                "src/docs/start/tutorial.md"
             })
     void hasTheVersionOfThePom(Path file) throws IOException {
         String version = Pattern.compile("<artifactId>quorumwatch</artifactId>\\s*<version>(.*?)<")

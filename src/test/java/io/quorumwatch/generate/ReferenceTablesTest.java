@@ -51,15 +51,15 @@ class ReferenceTablesTest {
         List<String> links = new ArrayList<>();
         for (RuleSet rules : scope.ruleSets()) {
             if (rules.isAgent()) {
-                assertCurrent("conditions.md", "agent conditions", agentConditions(rules));
+                assertCurrent("reference/conditions.md", "agent conditions", agentConditions(rules));
             } else {
                 String profile = rules.names().get(0);
                 String page = "conditions/" + profile + ".md";
-                assertCurrent(page, "conditions", conditions(rules));
+                assertCurrent("reference/" + page, "conditions", conditions(rules));
                 links.add("[" + profile + "](" + page + ")");
             }
         }
-        assertCurrent("conditions.md", "systems", String.join(",\n", links) + "\n");
+        assertCurrent("reference/conditions.md", "systems", String.join(",\n", links) + "\n");
     }
 
     private static StringBuilder conditions(RuleSet rules) {
@@ -70,7 +70,7 @@ class ReferenceTablesTest {
                     "`" + key + "`",
                     meaning(rules, key),
                     key.equals("cluster-not-ready")
-                            ? "page; [the delay depends on the evidence](../incidents.md#an-outage-always-pages)"
+                            ? "page; [the delay depends on the evidence](../../on-call/incidents.md#an-outage-always-pages)"
                             : rules.severities(key),
                     rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
                     switch (RestartPolicy.worsenedByRestart(rules.plan().catalogue(), key)) {
@@ -138,7 +138,7 @@ class ReferenceTablesTest {
         StringBuilder causes = new StringBuilder();
         byProfiles.forEach((names, rows) ->
                 causes.append("\n## In " + (names.isEmpty() ? "the agent" : profiles(names)) + "\n\n" + rows));
-        assertCurrent("causes.md", "causes", causes);
+        assertCurrent("reference/causes.md", "causes", causes);
     }
 
     private static String proof(String key, List<RuleSet> users) {
@@ -184,7 +184,7 @@ class ReferenceTablesTest {
                         operation.path("summary").asText()));
             }
         }
-        assertCurrent("http-api.md", "endpoints", table);
+        assertCurrent("reference/http-api.md", "endpoints", table);
     }
 
     @Test
@@ -195,16 +195,16 @@ class ReferenceTablesTest {
                 .matcher(help.replaceAll("\\R {6,}", " "))
                 .results()
                 .forEach(command -> table.append(row("`" + command.group(1) + "`", command.group(2))));
-        assertCurrent("operating.md", "commands", table);
+        assertCurrent("reference/operating.md", "commands", table);
     }
 
     /** Meanings are written in the page. Regenerating adds a row for each new signal, and the test fails until it has a meaning. */
     @Test
     void signalsAreCurrent() throws IOException {
         Map<String, String> meanings = new HashMap<>();
-        rows("profiles.md", "signals").stream().skip(2).forEach(row -> meanings.put(row.get(0), row.get(1)));
+        rows("extending/profiles.md", "signals").stream().skip(2).forEach(row -> meanings.put(row.get(0), row.get(1)));
         StringBuilder table = table("Signal", "Meaning", "Required by");
-        String page = Files.readString(Path.of("src/docs/profiles.md"));
+        String page = Files.readString(Path.of("src/docs/extending/profiles.md"));
         String namesOnly = page.substring(page.indexOf("These names are also built in"));
         for (Signal signal : Signal.values()) {
             String name = "`" + signal.word() + "`";
@@ -218,26 +218,26 @@ class ReferenceTablesTest {
                             .map(condition -> "`" + condition.key() + "`")
                             .collect(Collectors.joining(", "))));
         }
-        assertCurrent("profiles.md", "signals", table);
+        assertCurrent("extending/profiles.md", "signals", table);
         assertThat(table).doesNotContain(UNDESCRIBED);
     }
 
     /** The keys come from the parser, which lists them when it meets the unknown key {@code x} in each of the profiles. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            profiles.md | profile keys   | x: 1
-            profiles.md | rule keys      | rules: {a: {x: 1}}
-            profiles.md | source keys    | signals: {a: {x: 1}}
-            profiles.md | log keys       | logs: {a: {x: 1}}
-            profiles.md | role keys      | roles: {x: 1}
-            profiles.md | pages keys     | pages: {x: 1}
-            profiles.md | parameter keys | parameters: {a: {x: 1}}
-            profiles.md | link keys      | links: {x: 1}
-            profiles.md | restart keys   | restart: {x: 1}
-            profiles.md | condition keys | conditions: {partition: {x: 1}}
-            json-profiles.md | request keys     | requests: {a: {x: 1}}
-            json-profiles.md | JSON source keys | signals: {a: {request: r, x: 1}}
-            json-profiles.md | peers keys       | peers: {x: 1};peers: {label: a, x: 1}
+            extending/profiles.md | profile keys   | x: 1
+            extending/profiles.md | rule keys      | rules: {a: {x: 1}}
+            extending/profiles.md | source keys    | signals: {a: {x: 1}}
+            extending/profiles.md | log keys       | logs: {a: {x: 1}}
+            extending/profiles.md | role keys      | roles: {x: 1}
+            extending/profiles.md | pages keys     | pages: {x: 1}
+            extending/profiles.md | parameter keys | parameters: {a: {x: 1}}
+            extending/profiles.md | link keys      | links: {x: 1}
+            extending/profiles.md | restart keys   | restart: {x: 1}
+            extending/profiles.md | condition keys | conditions: {partition: {x: 1}}
+            extending/json-profiles.md | request keys     | requests: {a: {x: 1}}
+            extending/json-profiles.md | JSON source keys | signals: {a: {request: r, x: 1}}
+            extending/json-profiles.md | peers keys       | peers: {x: 1};peers: {label: a, x: 1}
             """)
     void profileKeysAreCurrent(String page, String name, String profiles) throws IOException {
         Set<String> undescribed = new TreeSet<>();
@@ -271,7 +271,13 @@ class ReferenceTablesTest {
     @Test
     void theManualNamesEveryKeyThatAProfileParserAccepts() throws IOException {
         Set<String> named = new HashSet<>();
-        for (String page : List.of("profiles", "json-profiles", "runbooks", "restart", "web-ui", "questions")) {
+        for (String page : List.of(
+                "extending/profiles",
+                "extending/json-profiles",
+                "extending/runbooks",
+                "on-call/restart",
+                "on-call/web-ui",
+                "extending/questions")) {
             matches("`+([^`]+)`+", Files.readString(Path.of("src/docs", page + ".md")))
                     .flatMap(code -> matches("([a-z-]+)", code))
                     .forEach(named::add);

@@ -42,7 +42,7 @@ class MetricNamesTest {
                                     name.help()))
                     .append('\n');
         }
-        Path page = Path.of("src/docs/metrics.md");
+        Path page = Path.of("src/docs/reference/metrics.md");
         String marker = "<!-- generated: metrics -->\n";
         String expected = Files.readString(page)
                 .replaceFirst("(?s)" + marker + ".*?(?=<!-- end -->)", Matcher.quoteReplacement(marker + table));

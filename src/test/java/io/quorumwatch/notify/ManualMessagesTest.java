@@ -30,10 +30,13 @@ class ManualMessagesTest {
         world.advance(5);
 
         ManualBlocks.assertCurrent("../../README.md", "slack-page", quote(page(world.slack)));
-        ManualBlocks.assertCurrent("alerting.md", "slack-page", quote(page(world.slack)));
-        ManualBlocks.assertCurrent("alerting.md", "slack-resolution", quote(world.slack.last()));
+        ManualBlocks.assertCurrent("reference/alerting.md", "slack-page", quote(page(world.slack)));
+        ManualBlocks.assertCurrent("reference/alerting.md", "slack-resolution", quote(world.slack.last()));
         ManualBlocks.assertCurrentCode(
-                "webhooks.md", "body", "json", shortened(page(world.webhook).json()));
+                "reference/webhooks.md",
+                "body",
+                "json",
+                shortened(page(world.webhook).json()));
     }
 
     private static Message page(ModelReceiver receiver) {

@@ -141,7 +141,7 @@ class ProfileFilesTest {
     @Test
     void theExamplesInTheManualLoad() throws Exception {
         List<String> examples = Pattern.compile("(?s)```yaml\n(.*?)```")
-                .matcher(Files.readString(Path.of("src/docs/profiles.md")))
+                .matcher(Files.readString(Path.of("src/docs/extending/profiles.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

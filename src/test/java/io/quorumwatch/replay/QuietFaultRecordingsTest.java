@@ -102,6 +102,8 @@ class QuietFaultRecordingsTest {
                 new IncidentSummary(incident, Profiles.load().profile(cluster).plan(cluster));
 
         ManualBlocks.assertCurrent(
-                system + ".md", "sample", "> " + summary.text() + "\n>\n> " + summary.nextSteps() + "\n\n");
+                "systems/" + system + ".md",
+                "sample",
+                "> " + summary.text() + "\n>\n> " + summary.nextSteps() + "\n\n");
     }
 }

@@ -90,6 +90,6 @@ class ZipnetChangesTest {
                 Replayed.of(recording).incidentAt(second),
                 Profiles.load().profile(cluster).plan(cluster));
         ManualBlocks.assertCurrent(
-                "zipnet.md", block, "> " + summary.text() + "\n>\n> " + summary.nextSteps() + "\n\n");
+                "systems/zipnet.md", block, "> " + summary.text() + "\n>\n> " + summary.nextSteps() + "\n\n");
     }
 }

@@ -21,7 +21,7 @@ public final class ManualBlocks {
         assertCurrent(page, name, "```" + language + "\n" + code.stripTrailing() + "\n```\n");
     }
 
-    /** Asserts that a block of a page, such as {@code health.md}, holds this Markdown, which ends with a line break. */
+    /** Asserts that a block of a page, such as {@code reference/health.md}, holds this Markdown, which ends with a line break. */
     public static synchronized void assertCurrent(String page, String name, CharSequence markdown) throws IOException {
         Path file = Path.of("src/docs", page);
         String text = Files.readString(file);

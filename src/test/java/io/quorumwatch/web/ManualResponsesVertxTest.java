@@ -43,8 +43,9 @@ class ManualResponsesVertxTest {
             JsonObject health = new JsonObject(unavailable(site, "/health/kv"));
             health.getJsonObject("components").fieldNames().retainAll(List.of("kv/service"));
             health.getJsonObject("details").remove("version");
-            assertCurrentCode("health.md", "cluster health", "json", health.encodePrettily());
-            assertCurrentCode("members.md", "member health", "json", unavailable(site, "/health/kv/members/m1?pretty"));
+            assertCurrentCode("reference/health.md", "cluster health", "json", health.encodePrettily());
+            assertCurrentCode(
+                    "reference/members.md", "member health", "json", unavailable(site, "/health/kv/members/m1?pretty"));
         }
     }
 
@@ -53,7 +54,7 @@ class ManualResponsesVertxTest {
     void theLoadBalancerExampleIsTheShippedOne() throws IOException {
         String example = Files.readString(Path.of("conf/haproxy.cfg"));
         assertCurrentCode(
-                "members.md",
+                "reference/members.md",
                 "haproxy",
                 "text",
                 example.substring(example.indexOf("\nbackend kv\n") + 1, example.indexOf("\nbackend kv-fallback")));

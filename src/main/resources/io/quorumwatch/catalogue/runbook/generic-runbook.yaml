@@ -1,4 +1,4 @@
-# The causes and remedies of every profile. Profiles add to them and override them; see src/docs/runbooks.md.
+# The causes and remedies of every profile. Profiles add to them and override them; see src/docs/extending/runbooks.md.
 
 restarts: none
 

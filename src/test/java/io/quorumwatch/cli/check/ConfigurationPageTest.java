@@ -17,13 +17,14 @@ class ConfigurationPageTest {
     @CsvSource({"check, '', 0", "mistake, '    poll-every: 5', 2"})
     void showsWhatCheckPrintsForTheFirstExample(String block, String extraLine, int exitCode, @TempDir Path directory)
             throws IOException {
-        String example = Files.readString(Path.of("src/docs/configuration.md")).split("```(yaml\n)?", -1)[1];
+        String example =
+                Files.readString(Path.of("src/docs/reference/configuration.md")).split("```(yaml\n)?", -1)[1];
         Path file = Files.writeString(directory.resolve("quorumwatch.yaml"), example + extraLine);
 
         CliHarness.Ended check = CliHarness.ofProgram().run("check", file.toString());
 
         assertThat(check.code()).isEqualTo(exitCode);
         ManualBlocks.assertCurrentCode(
-                "configuration.md", block, "text", (check.out() + check.err()).replace(directory + "/", ""));
+                "reference/configuration.md", block, "text", (check.out() + check.err()).replace(directory + "/", ""));
     }
 }

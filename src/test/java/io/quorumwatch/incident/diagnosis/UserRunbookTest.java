@@ -128,7 +128,7 @@ class UserRunbookTest {
     @Test
     void examplesInTheManualLoad() throws Exception {
         List<String> examples = Pattern.compile("(?s)```yaml\n(.*?)```")
-                .matcher(Files.readString(Path.of("src/docs/runbooks.md")))
+                .matcher(Files.readString(Path.of("src/docs/extending/runbooks.md")))
                 .results()
                 .map(match -> match.group(1))
                 .toList();

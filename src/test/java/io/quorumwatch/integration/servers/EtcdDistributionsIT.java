@@ -46,7 +46,7 @@ class EtcdDistributionsIT {
     void k3sAndRke2() throws IOException {
         try (ControlPlane plane = ControlPlane.start(Layout.K3S, 3)) {
             String config = clusters(initAsInManual(plane));
-            ManualBlocks.assertCurrentCode(PAGE + ".md", "k3s-config", "yaml", forManual(plane, config));
+            ManualBlocks.assertCurrentCode("systems/" + PAGE + ".md", "k3s-config", "yaml", forManual(plane, config));
             assertThat(clusters(init(plane, "etcd", "http://" + plane.host(2) + ":2381", "--grpc-port=2379")))
                     .contains(config.substring(config.indexOf("    parameters:")));
             String followed = config.substring(config.indexOf("  - name"), config.indexOf("      - name: cp-2"))
@@ -107,7 +107,8 @@ class EtcdDistributionsIT {
             Ended init = initAsInManual(plane);
             assertThat(init.code()).isOne();
             assertThat(init.out()).isEmpty();
-            ManualBlocks.assertCurrentCode(PAGE + ".md", "not-exposed", "text", forManual(plane, init.err()));
+            ManualBlocks.assertCurrentCode(
+                    "systems/" + PAGE + ".md", "not-exposed", "text", forManual(plane, init.err()));
 
             Ended check = checkLive("""
                     clusters:

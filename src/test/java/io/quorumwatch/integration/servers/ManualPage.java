@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 record ManualPage(String system, String text) {
 
     static ManualPage of(String system) throws IOException {
-        return new ManualPage(system, Files.readString(Path.of("src/docs", system + ".md")));
+        return new ManualPage(system, Files.readString(Path.of("src/docs/systems", system + ".md")));
     }
 
     /** The first code block that contains the text. */
