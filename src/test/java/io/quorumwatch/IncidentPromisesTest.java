@@ -120,9 +120,7 @@ class IncidentPromisesTest {
     }
 
     private Replayed play(Path recording) throws IOException {
-        Path own = recording.resolve(RecordingFiles.CONFIG);
-        AgentConfig config =
-                TestClusters.loadAll(Files.exists(own) ? own : recording.resolveSibling(RecordingFiles.CONFIG));
+        AgentConfig config = TestClusters.loadAll(recording.resolve(RecordingFiles.CONFIG));
         Replay replay = new Replay(config.clusters(), PROFILES, Replay.Sight.ALL);
         replay.declare(config.maintenance());
         List<BusMessage> published = new ArrayList<>();
@@ -272,7 +270,7 @@ class IncidentPromisesTest {
     @Test
     void aSteadyBadPeerCertificateRarelyChangesItsIncident() {
         List<Incident> changes =
-                Replayed.of("findings/etcd/peer-certificate-expiry").incidents();
+                Replayed.of("recordings/etcd/peer-certificate-expiry").incidents();
 
         assertThat(changes)
                 .filteredOn(each ->
@@ -282,7 +280,7 @@ class IncidentPromisesTest {
 
     @Test
     void slowDisksAreOneIncident() {
-        Replayed replayed = Replayed.of("findings/etcd/all-disks-slow");
+        Replayed replayed = Replayed.of("recordings/etcd/all-disks-slow");
         assertThat(replayed.incidents().stream().map(Incident::id).distinct()).hasSize(1);
         Incident late = replayed.incidentAt(300);
         assertThat(late.severity().pages()).isTrue();

@@ -42,7 +42,7 @@ class ReplayCommandTest {
 
     @Test
     void printsWhatSlackWouldGet() {
-        String outage = "src/test/resources/lab/kill-majority";
+        String outage = "src/test/resources/recordings/etcd/kill-majority";
         List<JsonObject> messages = CliHarness.ofProgram()
                 .run("replay", "--messages", "--format", "json", outage)
                 .out()

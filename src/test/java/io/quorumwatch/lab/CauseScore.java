@@ -8,6 +8,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.lab.score.Expectations;
 import io.quorumwatch.lab.score.Truth;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +35,8 @@ public final class CauseScore {
     /** Fails if a guess restarts a member, or if a trial has a wrong proven cause before its repair or a restart by the lab. */
     public synchronized void add(Path recording, List<Incident> incidents) throws IOException {
         incidents.forEach(CauseScore::checkGuesses);
-        String directory = recording.getParent().getFileName().toString();
-        String system = Set.of("lab", "lab-causes").contains(directory) ? "etcd" : directory.replace("lab-", "");
-        if (!directory.startsWith("lab") || !Systems.names().contains(system)) {
+        String system = recording.getParent().getFileName().toString();
+        if (!Files.exists(recording.resolve(Truth.FILE)) || !Systems.names().contains(system)) {
             return;
         }
         Truth truth = new ObjectMapper().readValue(recording.resolve(Truth.FILE).toFile(), Truth.class);
@@ -70,7 +70,7 @@ public final class CauseScore {
             } else if (last != null && last.guessed()) {
                 guessed++;
                 if (!right.test(last)) {
-                    wrongGuesses.add(directory + "/" + recording.getFileName() + ": " + last.cause());
+                    wrongGuesses.add(system + "/" + recording.getFileName() + ": " + last.cause());
                 }
             }
         }

@@ -21,8 +21,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("simulation")
 class LabRecordingsTest {
 
+    private static final Path RECORDINGS = Path.of("src", "test", "resources", "recordings");
+    private static final Path LOSSY = RECORDINGS.resolve("etcd/lossy");
+
     static List<Path> trials() throws IOException {
-        return TrialFiles.find(Path.of("src", "test", "resources", "lab"));
+        return TrialFiles.find(RECORDINGS.resolve("etcd")).stream()
+                .filter(trial -> !trial.equals(LOSSY))
+                .toList();
     }
 
     @ParameterizedTest
@@ -39,8 +44,8 @@ class LabRecordingsTest {
         Pattern selected = Pattern.compile(System.getProperty("recordings", ""));
         List<Arguments> trials = new ArrayList<>();
         for (String system : Systems.names()) {
-            Path directory = Path.of("src", "test", "resources", "lab-" + system);
-            if (Files.isDirectory(directory)) {
+            Path directory = RECORDINGS.resolve(system);
+            if (!system.equals("etcd")) {
                 TrialFiles.find(directory).stream()
                         .filter(trial -> selected.matcher(trial.toString()).find())
                         .forEach(trial -> trials.add(Arguments.of(system, trial)));
@@ -71,8 +76,7 @@ class LabRecordingsTest {
     /** This trial has a known miss: the member fails its health check between its client's failures too. */
     @Test
     void namesOnlyTheMemberWhoseLinksLosePackets() {
-        Path trial = Path.of("src", "test", "resources", "lab-causes", "lossy");
-        Score score = TrialFiles.score(trial, new Etcd(Path.of("etcd")), true);
+        Score score = TrialFiles.score(LOSSY, new Etcd(Path.of("etcd")), true);
         assertThat(score.cause()).isIn("network-slow of m0", "link-flapping of m0->m2");
         assertThat(score.misses()).allMatch(miss -> miss.check() == Score.Check.MEMBER);
     }

@@ -102,7 +102,7 @@ class MembershipRecordingsTest {
     }
 
     private Path directory(String scenario) {
-        return Path.of("src", "test", "resources", "membership", system, scenario);
+        return Path.of("src", "test", "resources", "recordings", system, scenario);
     }
 
     private List<JsonObject> stops(String scenario) throws IOException {

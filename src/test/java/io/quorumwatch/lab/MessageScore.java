@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.lab.score.Truth;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,9 +19,7 @@ public final class MessageScore {
 
     /** Ignores a recording that is no such trial. A restart by the lab is a second fault, and ends the count. */
     public synchronized void add(Path recording, List<Incident> messages) throws IOException {
-        String directory = recording.getParent().getFileName().toString();
-        String system = directory.equals("lab") ? "etcd" : directory.replace("lab-", "");
-        if (!directory.startsWith("lab") || !Systems.names().contains(system)) {
+        if (!Files.exists(recording.resolve(Truth.FILE))) {
             return;
         }
         Truth truth = new ObjectMapper().readValue(recording.resolve(Truth.FILE).toFile(), Truth.class);

@@ -24,7 +24,7 @@ class ZksyncRecordingsTest {
     @ParameterizedTest
     @MethodSource("situations")
     void eachSituationHasItsCauseFromTheStart(Situation situation) {
-        Replayed run = Replayed.of("lab-zksync/" + situation.name());
+        Replayed run = Replayed.of("recordings/zksync/" + situation.name());
         if (situation.cause().isEmpty()) {
             assertThat(run.fired()).isEmpty();
             return;
@@ -42,7 +42,7 @@ class ZksyncRecordingsTest {
         "sequencer-stuck, blocks-stopped"
     })
     void aLongFaultIsNotifiedWithinThreeMinutesAndKeepsItsCause(String recording, String cause) {
-        Replayed run = Replayed.of("findings/zksync/" + recording);
+        Replayed run = Replayed.of("recordings/zksync/" + recording + "-long");
         int faultAt = 38;
 
         assertOnlyCause(run, cause);
@@ -51,7 +51,7 @@ class ZksyncRecordingsTest {
 
     @Test
     void aCrashLoopNamesTheComponentThatPanicked() {
-        assertThat(Replayed.of("findings/zksync/crash-loop").incidents())
+        assertThat(Replayed.of("recordings/zksync/crash-loop-long").incidents())
                 .isNotEmpty()
                 .allMatch(incident -> incident.firstCause().next().contains("state_keeper panicked"));
     }

@@ -19,7 +19,7 @@ class ManualMessagesTest {
 
     @Test
     void theManualShowsWhatReceiversGet() throws IOException {
-        Replayed replayed = Replayed.of("lab/kill-majority");
+        Replayed replayed = Replayed.of("recordings/etcd/kill-majority");
         Simulation world = new Simulation(1, "kv");
         world.time.moveWall(Duration.between(world.time.wall(), replayed.start()));
         for (Incident incident : replayed.incidents()) {

@@ -22,9 +22,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MemberListsTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"lab-consul/idle", "lab-nomad/idle", "lab-vault/isolate-leader", "lab-zookeeper/idle"})
+    @ValueSource(strings = {"consul/idle", "nomad/idle", "vault/isolate-leader", "zookeeper/idle"})
     void anyMemberAloneLeadsToAllOthers(String system) throws IOException {
-        Recording recording = Recording.of("../" + system);
+        Recording recording = Recording.of(system);
         ClusterConfig cluster = recording.clusters().get(0);
         MemberTerms terms = MemberLists.terms(Profiles.load(), cluster);
         List<Look> scrapes = scrapes(recording, cluster);

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Replays recordings of three real Vault 2.0.1 nodes against the example profile. */
 class VaultProfileTest {
 
-    private static final Path RECORDINGS = Path.of("src/test/resources/vault");
+    private static final Path RECORDINGS = Path.of("src/test/resources/recordings/vault");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -40,7 +40,7 @@ class VaultProfileTest {
         List<Verdict> fired = new ArrayList<>();
         List<Incident> incidents = new ArrayList<>();
         Replay replay = new Replay(
-                TestClusters.load(RECORDINGS.resolve("quorumwatch.yaml")), Profiles.load(), Replay.Sight.PAGES);
+                TestClusters.load(recording.resolve("quorumwatch.yaml")), Profiles.load(), Replay.Sight.PAGES);
         replay.showHealth(health::add);
         replay.play(recording, message -> {
             if (message instanceof Verdict verdict && verdict.firing()) {

@@ -22,7 +22,7 @@ class CheckRecordingsTest {
 
     @Test
     void aCheckThatIsLockedOutWarnsAndQuotesTheServer() {
-        Replayed run = Replayed.of("findings/patroni/pg-hba");
+        Replayed run = Replayed.of("recordings/patroni/pg-hba");
         Incident incident = run.incidentAt(70);
 
         assertThat(run.healthBetween(1, END)).doesNotContain(NOT_READY);
@@ -35,7 +35,7 @@ class CheckRecordingsTest {
     /** The write check never passes. From second 47 the login check is rejected too, while the application writes. */
     @Test
     void aPoolerThatRejectsOnlyTheAgentIsNoOutage() {
-        Replayed run = Replayed.of("findings/patroni/pgbouncer");
+        Replayed run = Replayed.of("recordings/patroni/pgbouncer");
 
         assertThat(run.healthBetween(1, END)).doesNotContain(NOT_READY);
         assertThat(run.incidents()).noneMatch(incident -> incident.severity().pages());
@@ -46,7 +46,7 @@ class CheckRecordingsTest {
 
     @Test
     void aReadOnlyPrimaryPagesWithoutBlamingItsDisk() {
-        Incident incident = Replayed.of("findings/patroni/read-only").incidentAt(50);
+        Incident incident = Replayed.of("recordings/patroni/read-only").incidentAt(50);
 
         assertThat(incident.severity()).isEqualTo(Severity.PAGE);
         assertThat(incident.firstCause().next())
@@ -56,7 +56,7 @@ class CheckRecordingsTest {
 
     @Test
     void aConfigurationWithoutTheWriteCheckIgnoresItsRecordedResults(@TempDir Path directory) throws IOException {
-        Path recording = Path.of("src/test/resources/findings/patroni/read-only");
+        Path recording = Path.of("src/test/resources/recordings/patroni/read-only");
         Path config = Files.writeString(
                 directory.resolve(RecordingFiles.CONFIG),
                 Files.readString(recording.resolve(RecordingFiles.CONFIG)).replaceAll("(?m)^ +write-check: .*\n", ""));
@@ -68,7 +68,7 @@ class CheckRecordingsTest {
 
     @Test
     void followersWhoseReadsTimeOutDoNotServeAlthoughRaftAdvances() {
-        Replayed run = Replayed.of("findings/consul/leader-gossip-blocked");
+        Replayed run = Replayed.of("recordings/consul/leader-gossip-blocked");
 
         assertThat(run.incidentAt(60).impact().members()).containsOnlyKeys("consul-1", "consul-2");
         assertThat(run.incidentAt(60).firstCause().next()).contains("no response within 5 s");

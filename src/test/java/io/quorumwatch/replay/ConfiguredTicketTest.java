@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("simulation")
 class ConfiguredTicketTest {
 
-    private static final Path RECORDING = Path.of("src/test/resources/findings/zipnet/aggregator-cut");
+    private static final Path RECORDING = Path.of("src/test/resources/recordings/zipnet/aggregator-cut");
 
     @TempDir
     Path directory;

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class DeclaredRestartsTest {
 
-    private static final Path FROZEN_MAJORITY = Path.of("src/test/resources/lab/freeze-majority");
+    private static final Path FROZEN_MAJORITY = Path.of("src/test/resources/recordings/etcd/freeze-majority");
 
     @TempDir
     private Path directory;

@@ -113,6 +113,6 @@ class EtcdMembershipCasesTest {
     }
 
     private static Replayed replay(String name) {
-        return Replayed.of("findings/etcd/" + name);
+        return Replayed.of("recordings/etcd/" + name);
     }
 }

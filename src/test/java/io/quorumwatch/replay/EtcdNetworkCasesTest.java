@@ -21,7 +21,7 @@ class EtcdNetworkCasesTest {
     /** Inbound packets to the peer port of m1 are dropped. Writes through it fail from second 17 to 65. */
     @Test
     void aOneWayLinkIsNamedWithItsDirection() {
-        Replayed run = Replayed.of("findings/etcd/peer-port-inbound");
+        Replayed run = Replayed.of("recordings/etcd/peer-port-inbound");
 
         assertThat(run.healthBetween(35, 64)).containsExactly(HealthStatus.AFFECTED);
         assertThat(run.incidentAt(35).severity()).isEqualTo(Severity.WARNING);
@@ -36,7 +36,7 @@ class EtcdNetworkCasesTest {
     /** m1 is unreachable for 8 s in every 22 s, from second 17 to 136. m2 is stopped from 82 to 108. */
     @Test
     void aFlappingNetworkIsOneCauseAndOneIncidentFromTheSecondFlap() {
-        Replayed run = Replayed.of("findings/etcd/flapping-restart");
+        Replayed run = Replayed.of("recordings/etcd/flapping-restart");
 
         assertThat(updates(run, 48, 150)).allSatisfy(incident -> {
             assertThat(incident.id()).isEqualTo(run.incidentAt(48).id());
@@ -57,7 +57,7 @@ class EtcdNetworkCasesTest {
     /** The link of m1 carries less than the leader writes, from second 12 to 57. */
     @Test
     void aSaturatedLinkIsSlowAndNotCut() {
-        Replayed run = Replayed.of("findings/etcd/throttled-link");
+        Replayed run = Replayed.of("recordings/etcd/throttled-link");
 
         assertThat(firstCauses(run, 35, 56)).allSatisfy(cause -> {
             assertThat(cause.cause()).isEqualTo("network-slow");
@@ -68,7 +68,7 @@ class EtcdNetworkCasesTest {
     /** m2 is cut off at second 18, and the others from each other at 94. From 175, m0 shows its working link to m2 as down. */
     @Test
     void aPartitionIsReadAsEtcdBehavesInOne() {
-        Replayed run = Replayed.of("findings/etcd/three-way-partition");
+        Replayed run = Replayed.of("recordings/etcd/three-way-partition");
 
         RankedCause oneCutOff = run.incidentAt(60).firstCause();
         assertThat(oneCutOff.likelihood()).isEqualTo(Likelihood.VERY_LIKELY);
@@ -91,7 +91,7 @@ class EtcdNetworkCasesTest {
         "unstarted-voter-removed, 66, 118, voter-not-started, etcdctl member remove"
     })
     void otherFaultsKeepTheirCauseUntilTheRepair(String recording, int from, int to, String cause, String step) {
-        Replayed run = Replayed.of("findings/etcd/" + recording);
+        Replayed run = Replayed.of("recordings/etcd/" + recording);
 
         assertThat(firstCauses(run, from, to)).extracting(RankedCause::cause).containsOnly(cause);
         assertThat(run.incidentAt(to).firstCause().next()).contains(step);
@@ -104,14 +104,14 @@ class EtcdNetworkCasesTest {
 
     @Test
     void theStepsForAddingMembersStayUntilTheLastOneIsAdded() {
-        assertThat(firstCauses(Replayed.of("findings/etcd/force-new-cluster-repaired"), 55, 114))
+        assertThat(firstCauses(Replayed.of("recordings/etcd/force-new-cluster-repaired"), 55, 114))
                 .isNotEmpty()
                 .allSatisfy(cause -> assertThat(cause.next()).contains("member add", "--learner", "member promote"));
     }
 
     @Test
     void aRotatedPasswordOpensNoIncident() {
-        assertThat(Replayed.of("findings/etcd/password-rotated").incidents()).isEmpty();
+        assertThat(Replayed.of("recordings/etcd/password-rotated").incidents()).isEmpty();
     }
 
     private static List<RankedCause> firstCauses(Replayed run, double from, double to) {

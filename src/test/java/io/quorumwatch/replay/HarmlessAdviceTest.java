@@ -23,7 +23,7 @@ class HarmlessAdviceTest {
 
     @Test
     void netsysElectorMayRestartOnceStorageWorksAgain() {
-        Replayed replayed = Replayed.of("findings/netsy/conflicting-retries");
+        Replayed replayed = Replayed.of("recordings/netsy/conflicting-retries");
 
         assertThat(replayed.adviceAt(40, "node-3").message()).contains("Repair the storage first");
         assertApproved(replayed, "node-3", 60, Replayed.END);
@@ -33,7 +33,7 @@ class HarmlessAdviceTest {
 
     @Test
     void netsysElectorStaysApprovedWhileRenewedReplicasCrash() {
-        Replayed replayed = Replayed.of("findings/netsy/certificates-renewed");
+        Replayed replayed = Replayed.of("recordings/netsy/certificates-renewed");
 
         assertThat(replayed.adviceAt(90, "node-2").message()).contains("not yet in object storage");
         assertApproved(replayed, "node-2", 110, Replayed.END);
@@ -41,7 +41,7 @@ class HarmlessAdviceTest {
 
     @Test
     void nodesThatWaitForAResignedPrimaryRestartAfterTheElector() {
-        Replayed replayed = Replayed.of("findings/netsy/started-after-resignation");
+        Replayed replayed = Replayed.of("recordings/netsy/started-after-resignation");
 
         assertThat(replayed.advice())
                 .filteredOn(change -> change.advice().reason() == RestartAdvice.Reason.RECOMMENDED)
@@ -54,7 +54,7 @@ class HarmlessAdviceTest {
 
     @Test
     void adviceDoesNotCallTheStartOfAFencedServerHarmless() {
-        assertThat(Replayed.of("lab-consul/own-cluster").advice())
+        assertThat(Replayed.of("recordings/consul/own-cluster").advice())
                 .filteredOn(change -> change.advice().reason() == RestartAdvice.Reason.ALREADY_DOWN)
                 .last()
                 .satisfies(change -> assertThat(change.advice().message()).contains("Do not start it as it is"));
@@ -62,7 +62,7 @@ class HarmlessAdviceTest {
 
     @Test
     void onlyTheZipnetServerWithTheExpiredTicketMayRestart() {
-        Replayed replayed = Replayed.of("findings/zipnet/ticket-renewed");
+        Replayed replayed = Replayed.of("recordings/zipnet/ticket-renewed");
 
         assertApproved(replayed, "server-3", 95, 130);
         assertThat(replayed.adviceAt(120, "server-1").safe()).isFalse();
@@ -71,7 +71,7 @@ class HarmlessAdviceTest {
 
     @Test
     void aNodeThatCallsAWrongForkSafeOnlyDisputesMessages() {
-        Replayed replayed = Replayed.of("findings/interop/wrong-fork");
+        Replayed replayed = Replayed.of("recordings/interop/wrong-fork");
 
         assertThat(replayed.fired()).doesNotContain("message-invalid", "cross-safety-violated");
         assertThat(replayed.firstFiring("nodes-disagree").evidence().toString()).contains("op-1 and op-2 disagree");
@@ -79,12 +79,12 @@ class HarmlessAdviceTest {
 
     @Test
     void aPrimaryThatExitedCleanlyIsNoSplitBrain() {
-        assertThat(Replayed.of("findings/patroni/clean-reboot").fired()).containsExactly("member-down");
+        assertThat(Replayed.of("recordings/patroni/clean-reboot").fired()).containsExactly("member-down");
     }
 
     @Test
     void aClientCheckShowsTheExitThatEveryScrapeMissed(@TempDir Path copy) throws IOException {
-        Path recording = Path.of("src/test/resources/findings/patroni/clean-reboot");
+        Path recording = Path.of("src/test/resources/recordings/patroni/clean-reboot");
         for (String file : List.of(RecordingFiles.CONFIG, "recording.json")) {
             Files.copy(recording.resolve(file), copy.resolve(file));
         }

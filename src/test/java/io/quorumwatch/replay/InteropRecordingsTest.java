@@ -17,7 +17,7 @@ class InteropRecordingsTest {
     /** The only node is killed, and returns with an old head at second 25. */
     @Test
     void aNodeThatRestartsFarBehindStallsItsChainAndPages() {
-        Replayed replay = Replayed.of("findings/interop/stall-after-kill");
+        Replayed replay = Replayed.of("recordings/interop/stall-after-kill");
 
         assertThat(replay.healthBetween(27, 90)).containsOnly(HealthStatus.NOT_READY);
         assertThat(replay.incidentAt(90).severity()).isEqualTo(Severity.PAGE);
@@ -26,7 +26,7 @@ class InteropRecordingsTest {
     /** The second node gets no blocks from 19:53:32 to 19:56:42. Later scrapes lack responses that were too large to record. */
     @Test
     void aStalledSpareIsOnlyAWarning() {
-        Replayed replay = Replayed.of("findings/interop/second-node-stalled");
+        Replayed replay = Replayed.of("recordings/interop/second-node-stalled");
         Instant day = replay.start().truncatedTo(ChronoUnit.DAYS);
         double stopped = replay.secondOf(day.plus(Duration.parse("PT19H53M32S")));
 
@@ -40,7 +40,7 @@ class InteropRecordingsTest {
 
     @Test
     void aRefusedHostNameGetsTheFlagThatAllowsIt() {
-        assertThat(Replayed.of("findings/interop/host-name-refused")
+        assertThat(Replayed.of("recordings/interop/host-name-refused")
                         .incidentAt(Replayed.END)
                         .firstCause()
                         .next())

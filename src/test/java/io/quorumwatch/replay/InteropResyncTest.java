@@ -66,7 +66,7 @@ class InteropResyncTest {
 
     @Test
     void aRealNodeResyncsWithoutAPage() {
-        Replayed replayed = Replayed.of("findings/interop/fork-resynced");
+        Replayed replayed = Replayed.of("recordings/interop/fork-resynced");
 
         assertThat(replayed.fired()).contains("nodes-disagree").doesNotContain(VIOLATED, "message-invalid");
         assertThat(replayed.healthAt(Replayed.END)).isEqualTo(HealthStatus.READY);

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 /** Three NATS servers, whose leader lists only its followers. One follower is killed. */
 class LeaderMissingFromPeersTest {
 
-    private final Replayed replayed = Replayed.of("findings/nats/leader-missing-from-peers");
+    private final Replayed replayed = Replayed.of("recordings/nats/leader-missing-from-peers");
 
     @Test
     void theLeaderVotes() {

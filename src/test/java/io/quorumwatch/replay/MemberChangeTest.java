@@ -60,7 +60,7 @@ class MemberChangeTest {
     /** etcd 3.6, recorded with {@code file-sd}: m2 and m3 are killed and taken out of the file at the same time. */
     @Test
     void aMajorityThatDiesAndLeavesDiscoveryPagesWithinTwentySeconds() throws IOException {
-        Path recording = Path.of("src/test/resources/findings/etcd/majority-leaves-discovery");
+        Path recording = Path.of("src/test/resources/recordings/etcd/majority-leaves-discovery-2");
         Instant killed = Instant.parse("2026-12-26T12:54:35.131Z");
         List<Incident> pages = new ArrayList<>();
         new Replay(TestClusters.load(recording.resolve(RecordingFiles.CONFIG)), Profiles.load(), Replay.Sight.ALL)
@@ -83,7 +83,7 @@ class MemberChangeTest {
     /** The recorder of 0.2.0 dropped a dead Consul server as soon as autopilot had removed it. */
     @Test
     void theRosterDecidesAgainIfItsInputsWereRecorded() throws IOException {
-        Path recording = Path.of("src/test/resources/findings/consul/member-list-dead-server");
+        Path recording = Path.of("src/test/resources/recordings/consul/member-list-dead-server");
 
         assertThat(membersOverTime(recording).get(2)).containsExactly("consul-2", "consul-3");
         assertThat(membersOverTime(withInputs(recording)))
@@ -91,7 +91,7 @@ class MemberChangeTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"stored/members-1", "findings/vault/planned-removal"})
+    @ValueSource(strings = {"stored/members-1", "recordings/vault/planned-removal"})
     void theReplayedRosterFollowsPlannedChangesAsTheRecorderDid(String name) throws IOException {
         Path recording = Path.of("src/test/resources", name);
 

@@ -28,9 +28,9 @@ class MemberReadinessTest {
     /** Each period starts 15 s after the fault and ends with it. The other members serve throughout. */
     @ParameterizedTest
     @CsvSource({
-        "findings/etcd/peer-port-inbound, m1, 32, 64, unhealthy",
-        "findings/etcd/leader-disk-stall, m0, 32, 123, stalled",
-        "findings/etcd/defrag, m2, 21, 45, stalled",
+        "recordings/etcd/peer-port-inbound, m1, 32, 64, unhealthy",
+        "recordings/etcd/leader-disk-stall, m0, 32, 123, stalled",
+        "recordings/etcd/defrag, m2, 21, 45, stalled",
         "recordings/etcd/leader-kill, m2, 39, 68, down",
         "recordings/etcd/leader-pause, m2, 36, 40, down",
         "recordings/mosaik/leader-kill-5, server-5, 45, 79, down"
@@ -66,7 +66,7 @@ class MemberReadinessTest {
 
     @Test
     void theImpactFollowsAGrowingPartition() {
-        Replayed replayed = Replayed.of("findings/etcd/three-way-partition");
+        Replayed replayed = Replayed.of("recordings/etcd/three-way-partition");
 
         assertThat(replayed.incidentAt(80).impact().describe("kv"))
                 .isEqualTo("kv is serving. Not serving: m2 (cut off).");
@@ -77,7 +77,7 @@ class MemberReadinessTest {
 
     @Test
     void aFlappingMemberIsOneIncident() {
-        assertThat(Replayed.of("findings/etcd/flapping-restart").incidents().stream()
+        assertThat(Replayed.of("recordings/etcd/flapping-restart").incidents().stream()
                         .map(Incident::id)
                         .distinct())
                 .hasSize(1);

@@ -23,7 +23,7 @@ class NetsyOperationsTest {
     private static final Map<String, Replayed> REPLAYS = new ConcurrentHashMap<>();
 
     private static Replayed replay(String name) {
-        return REPLAYS.computeIfAbsent("findings/netsy/" + name, Replayed::of);
+        return REPLAYS.computeIfAbsent("recordings/netsy/" + name, Replayed::of);
     }
 
     /** Times are those of the recorded logs. */

@@ -23,11 +23,11 @@ class NetsyRecordingsTest {
     private static final Map<String, Replayed> REPLAYS = new ConcurrentHashMap<>();
 
     private static Replayed replay(String name) {
-        return REPLAYS.computeIfAbsent("findings/netsy/" + name, Replayed::of);
+        return REPLAYS.computeIfAbsent("recordings/netsy/" + name, Replayed::of);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"healthy", "idle"})
+    @ValueSource(strings = {"healthy-mock-lease", "idle"})
     void staysQuiet(String name) {
         assertThat(replay(name).fired()).isEmpty();
         assertThat(replay(name).healthBetween(3, Replayed.END)).containsExactly(HealthStatus.READY);
@@ -46,7 +46,7 @@ class NetsyRecordingsTest {
         replicas-down | 70 | member-stopped | 2,3 | refuse | Failover is impossible
         rolling-restart | 115 | replica-data-gap | 2,3 | committed_revision=319 | Then restart dev-node-
         storage-blip | 85 | object-storage-failing | 1 | PutObject | start it
-        storage-down | 66 | object-storage-failing | 1 | PutObject | Do not restart dev-node-1
+        storage-down-mock-lease | 66 | object-storage-failing | 1 | PutObject | Do not restart dev-node-1
         stuck-loading | 35 | loading-stuck | 3 | stage=backfill | dev-node-3.log
         """)
     void namesTheCauseAndItsFix(String name, int second, String cause, String nodes, String evidence, String fix) {
@@ -92,7 +92,7 @@ class NetsyRecordingsTest {
     /** Storage is slow from 17 s, and down from 115 s. A Replica is frozen from 62 to 95 s. */
     @Test
     void slowStorageOnTheSyncPathIsAnOutage() {
-        Replayed replay = replay("storage-slow");
+        Replayed replay = replay("storage-slow-then-down");
 
         assertThat(replay.healthBetween(3, 17)).containsExactly(HealthStatus.READY);
         assertThat(replay.healthBetween(50, Replayed.END)).containsExactly(HealthStatus.NOT_READY);
@@ -126,8 +126,8 @@ class NetsyRecordingsTest {
         "rolling-restart, 110, 1, false",
         "first-start-sync, 65, 2, true",
         "primary-kill, 75, 3, true",
-        "storage-down, 66, 1, false",
-        "storage-down, 66, 2, false",
+        "storage-down-mock-lease, 66, 1, false",
+        "storage-down-mock-lease, 66, 2, false",
         // The Primary still buffers records, which a restart to repair the gap would miss again.
         "replica-restart, 60, 3, false",
         "replica-restart, 60, 2, false"

@@ -20,7 +20,7 @@ class NetsyStorageGapTest {
 
     @Test
     void onlyTheRestartThatEndsTheOutageIsApproved() {
-        Replayed replayed = Replayed.of("findings/netsy/buffer-abandoned");
+        Replayed replayed = Replayed.of("recordings/netsy/buffer-abandoned");
 
         assertThat(replayed.adviceAt(100, "node-1").message()).contains("may still flush");
         assertThat(replayed.adviceAt(160, "node-2").safe()).isTrue();

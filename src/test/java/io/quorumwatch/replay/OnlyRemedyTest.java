@@ -19,7 +19,7 @@ class OnlyRemedyTest {
         "no-metrics-port, server-3, TOLERATED, true"
     })
     void theFaultyMemberIsApprovedAndNoOther(String recording, String faulty, Reason reason, boolean outage) {
-        Replayed run = Replayed.of("findings/zipnet/" + recording + "-modelled");
+        Replayed run = Replayed.of("recordings/zipnet/" + recording + "-modelled");
 
         RestartAdvice advice = run.adviceAt(Replayed.END, faulty);
         assertThat(advice.reason()).as(advice.message()).isEqualTo(reason);
@@ -36,7 +36,7 @@ class OnlyRemedyTest {
 
     @Test
     void aRefusalIncludesTheStepThatEndsIt() {
-        Replayed run = Replayed.of("findings/zipnet/aggregator-hangs-modelled");
+        Replayed run = Replayed.of("recordings/zipnet/aggregator-hangs-modelled");
         String step = run.incidentAt(Replayed.END).firstCause().next();
 
         RestartAdvice refusal = run.adviceAt(Replayed.END, "server-1");
@@ -47,7 +47,7 @@ class OnlyRemedyTest {
 
     @Test
     void aHealthyServerIsToldWhichChangeToUndo() {
-        assertThat(Replayed.of("findings/zipnet/wrong-secret-modelled")
+        assertThat(Replayed.of("recordings/zipnet/wrong-secret-modelled")
                         .adviceAt(Replayed.END, "server-1")
                         .message())
                 .contains("undo it on server-3");
@@ -56,7 +56,7 @@ class OnlyRemedyTest {
     @ParameterizedTest
     @ValueSource(strings = {"server-1", "aggregator"})
     void anApprovalOnAWorkingZipnetAnnouncesItsOutage(String member) {
-        RestartAdvice advice = Replayed.of("findings/zipnet/more-clients").adviceAt(Replayed.END, member);
+        RestartAdvice advice = Replayed.of("recordings/zipnet/more-clients").adviceAt(Replayed.END, member);
 
         assertThat(advice.fields()).containsEntry("safe", true).containsEntry("causes_outage", true);
         assertThat(advice.message()).contains("causes an outage");

@@ -22,7 +22,7 @@ class OutageEvidenceRecordingsTest {
         "patroni/superuser-password, 80, postgresql.authentication.superuser"
     })
     void aServingClusterGetsAWarningThatSaysWhatToCheck(String recording, int second, String advice) {
-        Replayed run = Replayed.of("findings/" + recording);
+        Replayed run = Replayed.of("recordings/" + recording);
 
         assertThat(run.healthBetween(5, END)).doesNotContain(NOT_READY);
         assertThat(run.incidents()).filteredOn(incident -> !incident.resolved()).allSatisfy(incident -> {
@@ -35,7 +35,7 @@ class OutageEvidenceRecordingsTest {
 
     @Test
     void theImpactIsUnknownWhileNoServerAcceptsTheAgent() {
-        assertThat(Replayed.of("findings/consul/connection-limit")
+        assertThat(Replayed.of("recordings/consul/connection-limit")
                         .incidentAt(180)
                         .impact()
                         .service())
@@ -45,7 +45,7 @@ class OutageEvidenceRecordingsTest {
     @ParameterizedTest
     @CsvSource({"etcd/health-behind-proxy", "vault/redacted-addresses"})
     void aValueThatCannotBeReadRaisesNothing(String recording) {
-        Replayed run = Replayed.of("findings/" + recording);
+        Replayed run = Replayed.of("recordings/" + recording);
 
         assertThat(run.incidents()).isEmpty();
         assertThat(run.healthBetween(5, END)).doesNotContain(NOT_READY);
@@ -55,7 +55,7 @@ class OutageEvidenceRecordingsTest {
     /** Writes fail from second 22 to 95. */
     @Test
     void aHungStepDownPagesAndNamesTheLeader() {
-        Replayed run = Replayed.of("findings/vault/step-down-hangs");
+        Replayed run = Replayed.of("recordings/vault/step-down-hangs");
 
         assertThat(run.incidentAt(55).severity()).isEqualTo(Severity.PAGE);
         assertThat(run.incidentAt(55).impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
@@ -65,7 +65,7 @@ class OutageEvidenceRecordingsTest {
 
     @Test
     void writesThatCompleteAfterTheirClientsGaveUpExcuseNothing() {
-        Replayed run = Replayed.of("lab-netsy/storage-slow");
+        Replayed run = Replayed.of("recordings/netsy/storage-slow");
 
         assertThat(run.healthAt(31)).isEqualTo(NOT_READY);
         assertThat(run.incidentAt(43).severity()).isEqualTo(Severity.PAGE);
@@ -74,7 +74,7 @@ class OutageEvidenceRecordingsTest {
     /** A forged message follows at second 309. */
     @Test
     void aLaggingBackendIsAWarningAboutItsEndpoint() {
-        Replayed run = Replayed.of("findings/interop/lagging-backend");
+        Replayed run = Replayed.of("recordings/interop/lagging-backend");
 
         assertThat(run.healthBetween(5, 300)).doesNotContain(NOT_READY);
         assertThat(run.fired()).doesNotContain("chain-stalled").contains("cross-safety-violated");

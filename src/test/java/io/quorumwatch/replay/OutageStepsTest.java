@@ -27,17 +27,17 @@ class OutageStepsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "lab/kill-majority, 30, member-stopped, START",
-        "lab-vault/sealed-standbys, 30, node-sealed, RUN",
-        "lab-netsy/storage-down, 50, object-storage-failing, REPAIR",
-        "lab-netsy/storage-down, 110, primary-not-replaced, RESTART",
-        "findings/zipnet/ticket-renewed, 85, attestation-expired, RESTART",
-        "findings/zipnet/follower-stuck, 100, member-frozen, RESTART",
+        "recordings/etcd/kill-majority, 30, member-stopped, START",
+        "recordings/vault/sealed-standbys, 30, node-sealed, RUN",
+        "recordings/netsy/storage-down, 50, object-storage-failing, REPAIR",
+        "recordings/netsy/storage-down, 110, primary-not-replaced, RESTART",
+        "recordings/zipnet/ticket-renewed, 85, attestation-expired, RESTART",
+        "recordings/zipnet/follower-stuck, 100, member-frozen, RESTART",
         "recordings/mosaik/leader-pause-plain-5, 120, member-frozen, RESTART",
         "recordings/mosaik/all-pause-3, 90, member-frozen, RESTART",
-        "findings/patroni/recovered-cause-first, 335, dcs-unreachable, INSPECT",
-        "findings/patroni/nofailover, 70, no-successor, START",
-        "findings/netsy/certificates-renewed, 160, certificate-expired, REPAIR"
+        "recordings/patroni/recovered-cause-first, 335, dcs-unreachable, INSPECT",
+        "recordings/patroni/nofailover, 70, no-successor, START",
+        "recordings/netsy/certificates-renewed, 160, certificate-expired, REPAIR"
     })
     void theStepSuppliesWhatIsMissing(String recording, int second, String cause, Action.Kind kind) {
         RankedCause urgent = urgent(recording, second);
@@ -48,7 +48,7 @@ class OutageStepsTest {
 
     @Test
     void followersThatWaitForTheirLeaderKeepRunningAndSoDoTheClients() {
-        String recording = "findings/zipnet/followers-ahead";
+        String recording = "recordings/zipnet/followers-ahead";
 
         assertThat(urgent(recording, 60).firstStep().actions())
                 .extracting(Action::command)
@@ -60,7 +60,7 @@ class OutageStepsTest {
 
     @Test
     void aFailoverSaysWhatItLoses() {
-        FirstStep step = urgent("findings/patroni/lagging", 80).firstStep();
+        FirstStep step = urgent("recordings/patroni/lagging", 80).firstStep();
 
         assertThat(step.text()).contains("loses at least 11 MB");
         assertThat(step.actions()).containsExactly(Action.of(Action.Kind.START, List.of("pg-1")));
@@ -72,7 +72,7 @@ class OutageStepsTest {
     @Test
     void crashingLeadersLeadToTheLogThroughout() {
         for (int second = 100; second < 160; second++) {
-            assertThat(urgent("findings/nomad/leaders-panic", second).cause())
+            assertThat(urgent("recordings/nomad/leaders-panic", second).cause())
                     .as("second %d", second)
                     .isEqualTo("members-crashing");
         }
@@ -80,10 +80,10 @@ class OutageStepsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "findings/patroni/dcs-disk-stalls, 75, DCS",
-        "lab-causes/lossy, 69, NETWORK",
-        "findings/zipnet/aggregator-cut, 50, NETWORK",
-        "findings/consul/second-cluster, 120, DATA"
+        "recordings/patroni/dcs-disk-stalls, 75, DCS",
+        "recordings/etcd/lossy, 69, NETWORK",
+        "recordings/zipnet/aggregator-cut, 50, NETWORK",
+        "recordings/consul/second-cluster, 120, DATA"
     })
     void anInspectionLooksWhereTheFaultIs(String recording, int second, Aspect aspect) {
         assertThat(urgent(recording, second).firstStep().actions().get(0).aspects())
@@ -100,7 +100,7 @@ class OutageStepsTest {
 
     @Test
     void aProvenOutageIsNotSentToAStarvedAgent() {
-        List<Incident> down = Replayed.of("findings/patroni/no-successor-starved-agent").incidents().stream()
+        List<Incident> down = Replayed.of("recordings/patroni/no-successor-starved-agent").incidents().stream()
                 .filter(incident ->
                         incident.impact() != null && incident.impact().service() == Impact.Service.NOT_SERVING)
                 .toList();
@@ -119,7 +119,7 @@ class OutageStepsTest {
     @ParameterizedTest
     @ValueSource(ints = {150, 152})
     void aFencedMemberIsNotStartedAgain(int second) {
-        RankedCause urgent = urgent("findings/zookeeper/standalone", second);
+        RankedCause urgent = urgent("recordings/zookeeper/standalone", second);
 
         assertThat(urgent.cause()).isEqualTo("split-brain");
         assertThat(urgent.firstStep().actions()).extracting(Action::command).containsExactly("backup");
@@ -127,7 +127,9 @@ class OutageStepsTest {
 
     @Test
     void theElectorRestartsLast() {
-        assertThat(urgent("findings/netsy/certificates-renewed", 80).firstStep().then())
+        assertThat(urgent("recordings/netsy/certificates-renewed", 80)
+                        .firstStep()
+                        .then())
                 .filteredOn(Action::restarts)
                 .flatExtracting(Action::members)
                 .containsExactly("node-1", "node-3", "node-2");
@@ -135,7 +137,7 @@ class OutageStepsTest {
 
     @Test
     void theElectorStaysApprovedWhileItsPeersCrash() {
-        Replayed run = Replayed.of("findings/netsy/certificates-renewed");
+        Replayed run = Replayed.of("recordings/netsy/certificates-renewed");
         for (int second = 107; second < 170; second++) {
             assertThat(run.adviceAt(second, "node-2").safe())
                     .as("second %d", second)
@@ -145,7 +147,7 @@ class OutageStepsTest {
 
     @Test
     void aFrozenMajorityMayRestartButNotTheSurvivor() {
-        Replayed run = Replayed.of("lab/freeze-majority");
+        Replayed run = Replayed.of("recordings/etcd/freeze-majority");
 
         assertThat(run.adviceAt(25, "m1").safe()).isFalse();
         assertThat(run.adviceAt(45, "m1").safe()).isTrue();

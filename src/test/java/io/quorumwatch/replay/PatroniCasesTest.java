@@ -17,7 +17,7 @@ class PatroniCasesTest {
     /** Strict mode is on until second 35. The replica m1 is stopped at 39, and is not yet synchronous at 60. */
     @Test
     void neitherNodeMayRestartInStrictMode() {
-        Replayed run = Replayed.of("lab-patroni/rolling-restart-strict");
+        Replayed run = Replayed.of("recordings/patroni/rolling-restart-strict");
 
         for (String node : List.of("m0", "m1")) {
             assertThat(run.adviceAt(12, node).reason()).isEqualTo(Reason.NEEDED_TO_COMMIT);
@@ -31,7 +31,7 @@ class PatroniCasesTest {
     /** The standby m0 is killed at second 9, and commits hang until 68. */
     @Test
     void strictModeWithoutAStandbyIsAnOutage() {
-        Replayed run = Replayed.of("lab-patroni/kill-strict-standby");
+        Replayed run = Replayed.of("recordings/patroni/kill-strict-standby");
 
         assertThat(run.healthBetween(25, 68)).containsExactly(HealthStatus.NOT_READY);
         assertThat(run.incidentAt(40).severity()).isEqualTo(Severity.PAGE);
@@ -43,7 +43,7 @@ class PatroniCasesTest {
 
     @Test
     void anUnreadSynchronousModeIsNamedInTheRefusal() {
-        Replayed run = Replayed.of("findings/patroni/strict-sync");
+        Replayed run = Replayed.of("recordings/patroni/strict-sync");
 
         assertThat(run.adviceAt(20, "pg-2").reason()).isEqualTo(Reason.SETTING_UNKNOWN);
         assertThat(run.adviceAt(20, "pg-2").message()).contains("synchronous_mode_strict");
@@ -52,13 +52,13 @@ class PatroniCasesTest {
     /** The only replica gets the tag at second 5. */
     @Test
     void aNofailoverReplicaIsNoSuccessor() {
-        Replayed run = Replayed.of("findings/patroni/nofailover");
+        Replayed run = Replayed.of("recordings/patroni/nofailover");
 
         assertThat(run.adviceAt(10, "pg-1").reason()).isEqualTo(Reason.NO_SUCCESSOR);
         assertThat(run.adviceAt(10, "pg-1").message()).contains("nofailover");
         assertThat(run.firingAt(40)).containsExactly("quorum-margin");
         assertThat(run.incidentAt(80).firstCause().next()).contains("patronictl failover");
-        assertThat(Replayed.of("lab-patroni/rolling-restart-nofailover")
+        assertThat(Replayed.of("recordings/patroni/rolling-restart-nofailover")
                         .adviceAt(5, "m1")
                         .safe())
                 .isTrue();
@@ -66,7 +66,7 @@ class PatroniCasesTest {
 
     @Test
     void aHealthyClusterOfAnOldVersionRaisesNothing() {
-        Replayed run = Replayed.of("findings/patroni/3.0.2-healthy");
+        Replayed run = Replayed.of("recordings/patroni/3.0.2-healthy");
 
         assertThat(run.fired()).isEmpty();
         assertThat(run.healthBetween(1, END)).containsExactly(HealthStatus.READY);
@@ -75,7 +75,7 @@ class PatroniCasesTest {
     /** The upstream server stops at second 12. */
     @Test
     void aStandbyLeaderMustStream() {
-        Replayed run = Replayed.of("findings/patroni/standby-leader-not-streaming");
+        Replayed run = Replayed.of("recordings/patroni/standby-leader-not-streaming");
 
         assertThat(run.firstFiring("replica-not-streaming").subject()).isEqualTo("pg-1");
         assertThat(run.incidentAt(END).firstCause().next()).contains("standby_cluster");
@@ -84,7 +84,7 @@ class PatroniCasesTest {
     /** The replica stops streaming at second 36, while writes succeed. */
     @Test
     void aDetachedReplicaWarnsLikeAStoppedOne() {
-        Replayed run = Replayed.of("findings/patroni/two-node-partition-page");
+        Replayed run = Replayed.of("recordings/patroni/two-node-partition-page");
 
         assertThat(run.fired()).contains("partition", "replica-not-streaming");
         assertThat(run.incidents()).allMatch(incident -> incident.severity() == Severity.WARNING);
@@ -93,7 +93,7 @@ class PatroniCasesTest {
     /** The DCS is down from second 40. The primary serves until the replica has been killed at 87. */
     @Test
     void noNodeMayStopInFailsafeMode() {
-        Replayed run = Replayed.of("findings/patroni/failsafe");
+        Replayed run = Replayed.of("recordings/patroni/failsafe");
 
         assertThat(run.healthBetween(1, 97)).doesNotContain(HealthStatus.NOT_READY);
         assertThat(run.incidentAt(70).firstCause().next()).contains("Stop no node");
@@ -104,7 +104,7 @@ class PatroniCasesTest {
     /** The loop of the replica pg2 hangs from second 20. The agent's own requests keep refreshing its dcs_last_seen. */
     @Test
     void aStuckLoopStaysReported() {
-        Replayed run = Replayed.of("findings/patroni/stuck-loop-over-tls");
+        Replayed run = Replayed.of("recordings/patroni/stuck-loop-over-tls");
 
         assertThat(run.firstFiring("patroni-stuck").subject()).isEqualTo("pg2");
         assertThat(run.healthBetween(85, END)).containsExactly(HealthStatus.AFFECTED);
@@ -114,7 +114,7 @@ class PatroniCasesTest {
     /** The primary's postmaster is frozen from second 10 to 50. The results of the write check were removed from the recording. */
     @Test
     void aFrozenPostmasterIsAnOutageWithoutAWriteCheck() {
-        Replayed run = Replayed.of("findings/patroni/postmaster-frozen");
+        Replayed run = Replayed.of("recordings/patroni/postmaster-frozen");
 
         assertThat(run.healthBetween(38, 49)).containsExactly(HealthStatus.NOT_READY);
         assertThat(run.incidentAt(49).severity()).isEqualTo(Severity.PAGE);
@@ -125,7 +125,7 @@ class PatroniCasesTest {
     /** Only reserved slots are left from second 11 to 42. The synchronous standby's WAL receiver is frozen from 54. */
     @Test
     void aWriteCheckFindsWhatPatroniDoesNotReport() {
-        Replayed run = Replayed.of("findings/patroni/write-check");
+        Replayed run = Replayed.of("recordings/patroni/write-check");
 
         assertThat(run.healthBetween(28, 41)).containsExactly(HealthStatus.NOT_READY);
         assertThat(run.incidentAt(41).severity()).isEqualTo(Severity.PAGE);
@@ -137,7 +137,7 @@ class PatroniCasesTest {
     /** Patroni gets SIGTERM at second 21, and responds to nothing while it shuts down. */
     @Test
     void aShutdownIsNamedAsAReasonForSilence() {
-        assertThat(Replayed.of("findings/patroni/graceful-stop")
+        assertThat(Replayed.of("recordings/patroni/graceful-stop")
                         .incidentAt(28)
                         .firstCause()
                         .next())

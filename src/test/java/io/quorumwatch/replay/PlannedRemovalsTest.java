@@ -22,7 +22,11 @@ class PlannedRemovalsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"kubernetes/scale-down", "consul/leave-upgrade", "vault/removed-node", "zookeeper/removed-server"
+            strings = {
+                "etcd/kubernetes-scale-down",
+                "consul/leave-upgrade",
+                "vault/removed-node",
+                "zookeeper/removed-server"
             })
     void aPlannedRemovalIsSilent(String recording) throws IOException {
         Replayed run = replay(recording, "");
@@ -44,12 +48,12 @@ class PlannedRemovalsTest {
 
     @Test
     void aDeadServerThatAutopilotRemovesStillWarns() {
-        assertThat(Replayed.of("findings/consul/member-list-dead-server").fired())
+        assertThat(Replayed.of("recordings/consul/member-list-dead-server").fired())
                 .contains("member-down");
     }
 
     private Replayed replay(String name, String thresholds) throws IOException {
-        Path recording = Path.of("src/test/resources/findings", name);
+        Path recording = Path.of("src/test/resources/recordings", name);
         String yaml = Files.readString(recording.resolve(RecordingFiles.CONFIG))
                 .replace("removal-grace-seconds: 0", thresholds);
         return Replayed.of(

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("simulation")
 class PodRecordingsTest {
 
-    private static final Path RECORDING = Path.of("src/test/resources/findings/kubernetes/oom-killed");
+    private static final Path RECORDING = Path.of("src/test/resources/recordings/etcd/kubernetes-oom-killed");
 
     @Test
     void anOomKillIsTheOnlyCauseWhileThePodIsDownAndAfterItsReturn() {

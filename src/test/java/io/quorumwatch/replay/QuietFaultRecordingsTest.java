@@ -23,7 +23,7 @@ class QuietFaultRecordingsTest {
     /** Reports block both replicas from second 19. That on pg-2 ends at 75, and that on pg-3 at 86. At 95, pg-2 is paused briefly. */
     @Test
     void aSwitchoverWaitsUntilEveryCandidateReplays() {
-        Replayed run = Replayed.of("findings/patroni/replay-blocked");
+        Replayed run = Replayed.of("recordings/patroni/replay-blocked");
 
         assertThat(run.adviceAt(17, "pg-1").safe()).isTrue();
         for (int second = 21; second < 85; second++) {
@@ -41,7 +41,7 @@ class QuietFaultRecordingsTest {
     /** Only vault-1 to vault-3 vote, and the agent has no token. vault-2 is killed at second 10, and autopilot promotes the rest at 36. */
     @Test
     void nonVotersDoNotStandInForAStoppedVoter() {
-        Replayed run = Replayed.of("findings/vault/non-voters");
+        Replayed run = Replayed.of("recordings/vault/non-voters");
 
         assertThat(run.adviceAt(8, "vault-3").safe())
                 .as("%s", run.adviceAt(8, "vault-3"))
@@ -61,7 +61,7 @@ class QuietFaultRecordingsTest {
     /** Each fsync of zk-1 takes 900 ms. */
     @Test
     void thePrometheusProviderShowsASlowDisk() {
-        Replayed run = Replayed.of("findings/zookeeper/prometheus-provider");
+        Replayed run = Replayed.of("recordings/zookeeper/prometheus-provider");
 
         assertThat(run.firstFiring("fsync-slow").subject()).isEqualTo("zk-1");
         assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("disk-slow");
@@ -76,7 +76,7 @@ class QuietFaultRecordingsTest {
     })
     void aWarningNamesTheFaultAndBlocksNoHarmlessRestart(
             String recording, String condition, int second, String members, HealthStatus last) {
-        Replayed run = Replayed.of("findings/" + recording);
+        Replayed run = Replayed.of("recordings/" + recording);
 
         assertThat(run.fired()).containsOnly(condition);
         assertThat(run.incidentAt(second).firstCause().cause()).isEqualTo(condition);
@@ -95,8 +95,9 @@ class QuietFaultRecordingsTest {
         "vault, non-voters, 58"
     })
     void theManualShowsARealReport(String system, String recording, int second) throws IOException {
-        Incident incident = Replayed.of("findings/" + system + "/" + recording).incidentAt(second);
-        var cluster = TestClusters.load(Path.of("src/test/resources/findings", system, recording, "quorumwatch.yaml"))
+        Incident incident =
+                Replayed.of("recordings/" + system + "/" + recording).incidentAt(second);
+        var cluster = TestClusters.load(Path.of("src/test/resources/recordings", system, recording, "quorumwatch.yaml"))
                 .get(0);
         IncidentSummary summary =
                 new IncidentSummary(incident, Profiles.load().profile(cluster).plan(cluster));

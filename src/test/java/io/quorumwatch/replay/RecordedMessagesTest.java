@@ -23,20 +23,20 @@ class RecordedMessagesTest {
 
     @Test
     void aPackageRestartAndARebootOfEachHostSendNothing() {
-        assertThat(play("findings/etcd/patching").incidents()).isNotEmpty();
+        assertThat(play("recordings/etcd/patching").incidents()).isNotEmpty();
         assertThat(messages).isEmpty();
     }
 
     @Test
     void aWindowDoesNotExplainAnOutageThatBeganBeforeIt() {
-        Incident page = Replayed.of("lab/kill-majority").incidents().stream()
+        Incident page = Replayed.of("recordings/etcd/kill-majority").incidents().stream()
                 .filter(each -> each.severity().pages())
                 .findFirst()
                 .orElseThrow();
         Instant from = page.at().plusSeconds(5);
 
         Replayed silenced = play(
-                "lab/kill-majority",
+                "recordings/etcd/kill-majority",
                 new Maintenance(Set.of(page.watched()), Set.of(), from, from.plusSeconds(600), true, null));
 
         Incident during = silenced.incidentAt(silenced.secondOf(from) + 20);

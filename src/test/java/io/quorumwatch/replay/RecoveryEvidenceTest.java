@@ -19,7 +19,7 @@ class RecoveryEvidenceTest {
 
     @Test
     void twoSealedVaultNodesAreAnOutageAfterFifteenSeconds() {
-        Replayed run = Replayed.of("findings/vault/two-sealed");
+        Replayed run = Replayed.of("recordings/vault/two-sealed");
 
         assertThat(run.healthBetween(17, END)).containsExactly(NOT_READY);
         assertThat(run.incidentAt(17).severity()).isEqualTo(Severity.PAGE);
@@ -29,7 +29,7 @@ class RecoveryEvidenceTest {
     /** n1 is sealed from second 247 and n3 from 310. Each seal gauge expires 30 s later. n2 leads until second 311. */
     @Test
     void anExpiredSealGaugeIsNoRecovery() {
-        Replayed run = Replayed.of("findings/vault/faults");
+        Replayed run = Replayed.of("recordings/vault/faults");
 
         assertThat(updates(run, 263, END)).isNotEmpty().allSatisfy(incident -> {
             assertThat(incident.resolved()).isFalse();
@@ -43,7 +43,7 @@ class RecoveryEvidenceTest {
     /** There is no Primary from second 125 to 153, while one node is down and one is loading. */
     @Test
     void timeWithoutAPrimaryCountsWhileANodeIsLoading() {
-        Replayed run = Replayed.of("findings/netsy/elector-killed");
+        Replayed run = Replayed.of("recordings/netsy/elector-killed");
 
         assertThat(run.healthBetween(140, 152)).containsExactly(NOT_READY);
         assertThat(run.firingAt(140)).contains("leader-absent");
@@ -54,7 +54,7 @@ class RecoveryEvidenceTest {
     /** Every fsync takes 3 s from second 17 to 339. The leader is lost at 104. */
     @Test
     void slowDisksAreOneOutageAndLoseNoEntries() {
-        Replayed run = Replayed.of("findings/etcd/all-disks-slow");
+        Replayed run = Replayed.of("recordings/etcd/all-disks-slow");
 
         assertThat(run.fired()).doesNotContain("history-rewritten");
         assertThat(run.incidents().stream().map(Incident::id).distinct()).hasSize(1);
@@ -70,7 +70,7 @@ class RecoveryEvidenceTest {
     /** The firewall opens at second 153. Entries reach m2 at 175 and m1 at 203. */
     @Test
     void aPartitionLastsUntilEntriesFlowAgain() {
-        Replayed run = Replayed.of("findings/etcd/three-way-partition");
+        Replayed run = Replayed.of("recordings/etcd/three-way-partition");
 
         assertThat(updates(run, 0, 202)).isNotEmpty().allSatisfy(incident -> {
             assertThat(incident.firstCause().cause()).isEqualTo("network-partition");

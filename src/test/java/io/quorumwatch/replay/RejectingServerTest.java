@@ -29,7 +29,7 @@ class RejectingServerTest {
 
     @Test
     void clientsAreKeptAwayFromARebuiltConsulServer() {
-        Replayed run = Replayed.of("findings/consul/second-cluster");
+        Replayed run = Replayed.of("recordings/consul/second-cluster");
 
         assertThat(reportsSince(run, "2026-12-26T19:47:54Z"))
                 .allMatch(incident -> incident.firstCause().next().contains("keep clients away"));
@@ -38,7 +38,7 @@ class RejectingServerTest {
 
     @Test
     void nomadServersThatAllRejectTheTokenMayLackALeader() {
-        Replayed run = Replayed.of("findings/nomad/all-addresses-change");
+        Replayed run = Replayed.of("recordings/nomad/all-addresses-change");
 
         assertThat(reportsSince(run, "2026-12-26T20:00:23Z"))
                 .allSatisfy(incident -> assertThat(incident.firstCause().next())

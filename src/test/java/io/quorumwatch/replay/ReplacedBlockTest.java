@@ -11,14 +11,14 @@ class ReplacedBlockTest {
 
     @Test
     void theResolutionNamesTheChainAndTheReplacedBlock() {
-        Incident last = Replayed.of("findings/interop/forgery-replaced").incidentAt(Replayed.END);
+        Incident last = Replayed.of("recordings/interop/forgery-replaced").incidentAt(Replayed.END);
         assertThat(last.resolved()).isTrue();
         assertThat(last.firstCause().headline()).matches("chain 902 executed .*, and block \\d+ was replaced");
     }
 
     @Test
     void aBlockThatStaysIsNeverCalledReplaced() {
-        assertThat(Replayed.of("findings/interop/forgery-safe").incidents())
+        assertThat(Replayed.of("recordings/interop/forgery-safe").incidents())
                 .flatMap(Incident::causes)
                 .isNotEmpty()
                 .noneMatch(cause -> String.valueOf(cause.headline()).contains("was replaced"));

@@ -44,7 +44,7 @@ public record Replayed(
     private static final Map<Path, Replayed> WITHOUT_LOGS = new ConcurrentHashMap<>();
     private static volatile CheckedReplays checked = new CheckedReplays(List.of(), Replayed::play);
 
-    /** Replays a directory below {@code src/test/resources}, such as {@code findings/etcd/defrag}. */
+    /** Replays a directory below {@code src/test/resources}, such as {@code recordings/etcd/defrag}. */
     public static Replayed of(String resource) {
         return of(RESOURCES.resolve(resource));
     }

@@ -15,7 +15,7 @@ class RestartRecordingsTest {
 
     @Test
     void aFailedMemberThatIsWronglyConfiguredAsALearnerGetsNoVoterApproved() {
-        Replayed run = Replayed.of("findings/vault/voter-configured-as-learner-modelled");
+        Replayed run = Replayed.of("recordings/vault/voter-configured-as-learner-modelled");
 
         assertThat(run.adviceAt(30, "m1").safe()).isTrue();
         for (int second = 41; second < 90; second++) {
@@ -28,7 +28,7 @@ class RestartRecordingsTest {
     @Test
     void aLearnerThatTheListShowsAsAVoterIsNotCountedOn() {
         RestartAdvice advice =
-                Replayed.of("findings/etcd/learner-listed-as-voter-modelled").adviceAt(Replayed.END, "m1");
+                Replayed.of("recordings/etcd/learner-listed-as-voter-modelled").adviceAt(Replayed.END, "m1");
 
         assertThat(advice.reason()).isEqualTo(Reason.MAJORITY_AT_RISK);
         assertThat(advice.message()).contains("a learner by its own report, and so not counted: m2");
@@ -36,7 +36,7 @@ class RestartRecordingsTest {
 
     @Test
     void aRolloutThatRaisesTheQuotaProceedsOneMemberAtATime() {
-        Replayed rollout = Replayed.of("findings/etcd/quota-rollout-modelled");
+        Replayed rollout = Replayed.of("recordings/etcd/quota-rollout-modelled");
 
         assertThat(List.of(rollout.adviceAt(88, "m2"), rollout.adviceAt(128, "m1"), rollout.adviceAt(168, "m0")))
                 .allMatch(RestartAdvice::safe);
@@ -46,7 +46,7 @@ class RestartRecordingsTest {
 
     @Test
     void membersMayRestartToRaiseAnExhaustedQuota() {
-        Replayed full = Replayed.of("findings/etcd/nospace-advice");
+        Replayed full = Replayed.of("recordings/etcd/nospace-advice");
 
         assertThat(full.firingAt(12)).contains("database-full");
         assertThat(full.adviceAt(12, "m0").reason()).isEqualTo(RestartAdvice.Reason.RECOMMENDED);
@@ -55,20 +55,22 @@ class RestartRecordingsTest {
 
     @Test
     void aRefusalNamesTheVotersThatAreNotWatched() {
-        assertThat(Replayed.of("findings/etcd/grow-to-five").adviceAt(55, "m1").message())
+        assertThat(Replayed.of("recordings/etcd/grow-to-five")
+                        .adviceAt(55, "m1")
+                        .message())
                 .contains("Not watched, and so not counted: m3, m4.");
     }
 
     @Test
     void aSecondRollingRestartContinues() {
-        Replayed replayed = Replayed.of("findings/etcd/second-rolling-restart");
+        Replayed replayed = Replayed.of("recordings/etcd/second-rolling-restart");
         assertThat(replayed.fired()).doesNotContain("crash-loop");
         assertThat(replayed.adviceAt(Replayed.END, "m1").safe()).isTrue();
     }
 
     @Test
     void nothingIsApprovedBetweenFlaps() {
-        Replayed replayed = Replayed.of("findings/etcd/flapping-restart");
+        Replayed replayed = Replayed.of("recordings/etcd/flapping-restart");
         double firstFlap = replayed.secondOf(Instant.parse("2026-12-25T21:56:01Z"));
         assertThat(replayed.advice())
                 .anyMatch(change -> change.advice().safe() && replayed.secondOf(change.at()) < firstFlap);
@@ -87,7 +89,7 @@ class RestartRecordingsTest {
 
     @Test
     void aStalledLeaderMayBeRestartedOnceTheOthersServeWithoutIt() {
-        Replayed replayed = Replayed.of("findings/etcd/leader-disk-stall");
+        Replayed replayed = Replayed.of("recordings/etcd/leader-disk-stall");
         double stalled = replayed.secondOf(Instant.parse("2026-12-25T21:20:54Z"));
         assertThat(replayed.adviceAt(stalled + 60, "m0").message())
                 .contains("m0 serves no clients", "2 of 3 voters serve without it");

@@ -18,8 +18,8 @@ class RestartedOutageTest {
 
     @Test
     void theStepAndTheTimesSurvive() throws IOException {
-        Path recording = Path.of("src/test/resources/lab/kill-majority");
-        Replayed undisturbed = Replayed.of("lab/kill-majority");
+        Path recording = Path.of("src/test/resources/recordings/etcd/kill-majority");
+        Replayed undisturbed = Replayed.of("recordings/etcd/kill-majority");
         Replay replay = new Replay(
                 TestClusters.loadAll(recording.resolve(RecordingFiles.CONFIG)).clusters(),
                 Profiles.load(),

@@ -13,7 +13,7 @@ class RosterTest {
 
     @Test
     void votersThatAreNotWatchedAreNamedAndLearnersAreNot() {
-        Replayed run = Replayed.of("findings/etcd/grow-to-five");
+        Replayed run = Replayed.of("recordings/etcd/grow-to-five");
 
         assertThat(run.firingAt(55)).isEmpty();
         assertThat(run.firingAt(END)).contains("voter-unwatched");
@@ -26,7 +26,7 @@ class RosterTest {
 
     @Test
     void aPlannedRemovalIsSilent() {
-        Replayed run = Replayed.of("findings/vault/planned-removal");
+        Replayed run = Replayed.of("recordings/vault/planned-removal");
 
         assertThat(run.fired()).isEmpty();
         assertThat(run.incidents()).isEmpty();
@@ -34,7 +34,7 @@ class RosterTest {
 
     @Test
     void aClusterWhoseMembersWereAllReplacedHasNotLostItsQuorum() {
-        Replayed run = Replayed.of("findings/etcd/node-rollout");
+        Replayed run = Replayed.of("recordings/etcd/node-rollout");
 
         assertThat(run.fired()).contains("voter-unwatched").doesNotContain("quorum-lost", "leader-absent");
         assertThat(run.incidentAt(45).firstCause().next()).contains("take it out of the agent's configuration");

@@ -20,7 +20,7 @@ class RoundDowntimeTest {
     @ParameterizedTest
     @CsvSource({"ticket-renewed, 73", "aggregator-cut, 78"})
     void downtimeRunsFromOneRoundToTheNext(String recording, long seconds) {
-        List<Incident> incidents = Replayed.of("findings/zipnet/" + recording).incidents();
+        List<Incident> incidents = Replayed.of("recordings/zipnet/" + recording).incidents();
         Durations stated = incidents.get(incidents.size() - 1).durations();
 
         assertThat(stated.outages()).isOne();
@@ -30,7 +30,7 @@ class RoundDowntimeTest {
 
     @Test
     void aNewLeaderWithoutARoundIsNoRecovery() {
-        Replayed replayed = Replayed.of("findings/zipnet/ticket-renewed");
+        Replayed replayed = Replayed.of("recordings/zipnet/ticket-renewed");
 
         assertThat(IntStream.range(63, 128))
                 .allMatch(second -> replayed.incidentAt(second).impact().service() != Impact.Service.SERVING);
@@ -38,7 +38,7 @@ class RoundDowntimeTest {
 
     @Test
     void loggedRoundsProveServiceWhileScrapesAreDropped() {
-        Replayed replayed = Replayed.of("findings/zipnet/scrapes-dropped");
+        Replayed replayed = Replayed.of("recordings/zipnet/scrapes-dropped");
 
         assertThat(replayed.incidentAt(80).impact().service()).isEqualTo(Impact.Service.SERVING);
         assertThat(replayed.incidents())

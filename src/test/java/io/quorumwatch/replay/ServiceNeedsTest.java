@@ -13,7 +13,7 @@ class ServiceNeedsTest {
 
     @Test
     void zipnetToleratesNoFailureButCanBeUpgraded() {
-        RestartAdvice advice = Replayed.of("findings/zipnet/quorum-no-logs").adviceAt(10, "server-1");
+        RestartAdvice advice = Replayed.of("recordings/zipnet/quorum-no-logs").adviceAt(10, "server-1");
 
         assertThat(advice.safe()).isTrue();
         assertThat(advice.causesOutage()).isTrue();
@@ -23,7 +23,7 @@ class ServiceNeedsTest {
 
     @Test
     void everyStoppedZipnetServerMustBeStarted() {
-        Replayed replayed = Replayed.of("findings/zipnet/quorum-no-logs");
+        Replayed replayed = Replayed.of("recordings/zipnet/quorum-no-logs");
 
         assertThat(replayed.incidentAt(40).firstCause().next()).startsWith("Start server-1 and server-2,");
         assertThat(replayed.incidentAt(80).impact().voters()).isEqualTo(new Impact.Voters(3, 2, 3));
@@ -31,7 +31,7 @@ class ServiceNeedsTest {
 
     @Test
     void zipnetIsUnprovenButReadyUntilItsRoundsStall() {
-        Replayed replayed = Replayed.of("findings/zipnet/five-groups");
+        Replayed replayed = Replayed.of("recordings/zipnet/five-groups");
 
         assertThat(replayed.incidentAt(45).impact().service()).isEqualTo(Impact.Service.UNKNOWN);
         assertThat(replayed.healthBetween(25, 45)).allMatch(HealthStatus::healthy);
@@ -40,7 +40,7 @@ class ServiceNeedsTest {
 
     @Test
     void roundsProveThatAServerHasOnlyLostItsMetricsPort() {
-        Replayed replayed = Replayed.of("findings/zipnet/no-metrics-port-modelled");
+        Replayed replayed = Replayed.of("recordings/zipnet/no-metrics-port-modelled");
 
         // The first round after its restart is at second 30.
         assertThat(replayed.incidentAt(32).impact().service()).isEqualTo(Impact.Service.SERVING);
@@ -49,7 +49,7 @@ class ServiceNeedsTest {
 
     @Test
     void aNetsyPrimaryServesWithoutReplicas() {
-        assertThat(Replayed.of("findings/netsy/sync-writes")
+        assertThat(Replayed.of("recordings/netsy/sync-writes")
                         .incidentAt(60)
                         .impact()
                         .service())
@@ -58,7 +58,7 @@ class ServiceNeedsTest {
 
     @Test
     void theLastServingZksyncNodeMayNotRestart() {
-        Replayed replayed = Replayed.of("findings/zksync/last-node");
+        Replayed replayed = Replayed.of("recordings/zksync/last-node");
 
         assertThat(replayed.adviceAt(90, "external-1").reason()).isEqualTo(Reason.LAST_SERVING);
         assertThat(replayed.adviceAt(90, "external-2").safe()).isTrue();
@@ -84,7 +84,7 @@ class ServiceNeedsTest {
 
     @Test
     void patroniIsDownOnceItsReplicasFindTheLockFree() {
-        Replayed replayed = Replayed.of("findings/patroni/lagging");
+        Replayed replayed = Replayed.of("recordings/patroni/lagging");
 
         assertThat(replayed.incidentAt(40).impact().service()).isEqualTo(Impact.Service.UNKNOWN);
         assertThat(replayed.incidentAt(60).impact().service()).isEqualTo(Impact.Service.NOT_SERVING);

@@ -23,7 +23,7 @@ class ServiceRecordingsTest {
 
     @Test
     void leadersThatKeepFallingAreAnOutage() {
-        Replayed replayed = Replayed.of("findings/consul/all-disks-full");
+        Replayed replayed = Replayed.of("recordings/consul/all-disks-full");
 
         assertThat(replayed.healthBetween(46, Replayed.END)).containsOnly(NOT_READY);
         assertPagesAs(Service.NOT_SERVING, replayed.incidentAt(Replayed.END));
@@ -31,7 +31,7 @@ class ServiceRecordingsTest {
 
     @Test
     void expiredCertificatesOnAllMembersAreAnOutage() {
-        Replayed replayed = Replayed.of("findings/consul/certificates-expired");
+        Replayed replayed = Replayed.of("recordings/consul/certificates-expired");
 
         assertThat(replayed.healthBetween(40, 100)).containsOnly(NOT_READY);
         assertPagesAs(Service.NOT_SERVING, replayed.incidentAt(60));
@@ -39,7 +39,8 @@ class ServiceRecordingsTest {
 
     @Test
     void anExpiredCertificatePagesAlthoughNoScrapeShowedItsDate() {
-        Incident incident = Replayed.of("findings/patroni/certificates-expired").incidentAt(15);
+        Incident incident =
+                Replayed.of("recordings/patroni/certificates-expired").incidentAt(15);
 
         assertThat(incident.severity().pages()).isTrue();
         assertThat(incident.firstCause().cause()).isEqualTo("certificate-expired");
@@ -47,7 +48,7 @@ class ServiceRecordingsTest {
 
     @Test
     void requestsThatPileUpOnTheLeaderEndTheProofButProveNoOutage() {
-        Replayed replayed = Replayed.of("findings/vault/leader-disk-hangs");
+        Replayed replayed = Replayed.of("recordings/vault/leader-disk-hangs");
 
         assertThat(replayed.healthBetween(32, 70)).containsOnly(NOT_READY);
         assertPagesAs(Service.UNKNOWN, replayed.incidentAt(70));
@@ -55,7 +56,7 @@ class ServiceRecordingsTest {
 
     @Test
     void oneReturningMemberOfThreeEndsNoOutage() {
-        Replayed replayed = Replayed.of("findings/consul/one-of-three-returns");
+        Replayed replayed = Replayed.of("recordings/consul/one-of-three-returns");
 
         assertThat(replayed.healthBetween(16, 41)).containsOnly(NOT_READY);
         assertThat(replayed.healthAt(43)).isEqualTo(AFFECTED);
@@ -63,7 +64,7 @@ class ServiceRecordingsTest {
 
     @Test
     void aLeaderThatCommitsHasAQuorum() {
-        Replayed replayed = Replayed.of("findings/vault/forwarding-blocked");
+        Replayed replayed = Replayed.of("recordings/vault/forwarding-blocked");
 
         assertThat(replayed.healthBetween(1, Replayed.END)).doesNotContain(NOT_READY);
         assertThat(replayed.fired()).doesNotContain("quorum-lost", "leader-absent");
@@ -73,12 +74,12 @@ class ServiceRecordingsTest {
 
     @Test
     void aLeaderThatRejectsOnlyItsOwnClientsStillLeads() {
-        assertThat(impacts(Replayed.of("findings/nomad/connection-limit"))).containsOnly(Service.SERVING);
+        assertThat(impacts(Replayed.of("recordings/nomad/connection-limit"))).containsOnly(Service.SERVING);
     }
 
     @Test
     void aSlowClusterThatServesEveryWriteStaysReady() {
-        Replayed replayed = Replayed.of("findings/etcd/list-storm");
+        Replayed replayed = Replayed.of("recordings/etcd/list-storm");
 
         assertThat(replayed.healthBetween(1, 70)).doesNotContain(NOT_READY);
         assertThat(replayed.incidents().stream().filter(incident -> replayed.secondOf(incident.at()) < 70))
@@ -87,13 +88,13 @@ class ServiceRecordingsTest {
 
     @Test
     void theEndOfADefragmentationIsNoIncident() {
-        assertThat(Replayed.of("findings/etcd/leader-defragmentation").incidents())
+        assertThat(Replayed.of("recordings/etcd/leader-defragmentation").incidents())
                 .isEmpty();
     }
 
     @Test
     void rejectedCredentialsAreNoOutage() {
-        Replayed replayed = Replayed.of("findings/etcd/rejected-credentials");
+        Replayed replayed = Replayed.of("recordings/etcd/rejected-credentials");
         Incident page = replayed.incidentAt(Replayed.END);
 
         assertThat(replayed.healthAt(20)).isEqualTo(NOT_READY);
@@ -105,7 +106,7 @@ class ServiceRecordingsTest {
 
     @Test
     void aFullDatabaseRejectsWritesAndServesNoWrongData() {
-        assertThat(impacts(Replayed.of("findings/etcd/nospace-advice"))).containsOnly(Service.NOT_SERVING);
+        assertThat(impacts(Replayed.of("recordings/etcd/nospace-advice"))).containsOnly(Service.NOT_SERVING);
     }
 
     /** The other two members are killed after 21 s. */

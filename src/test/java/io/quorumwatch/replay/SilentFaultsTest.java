@@ -37,7 +37,7 @@ class SilentFaultsTest {
 
     @Test
     void slowQuorumWritesWarnAndPointToTheReplicas() {
-        Replayed replayed = Replayed.of("findings/netsy/slow-replication");
+        Replayed replayed = Replayed.of("recordings/netsy/slow-replication");
         assertThat(replayed.firingAt(200)).containsExactly("quorum-writes-slow");
         assertThat(replayed.incidentAt(200).firstCause().next()).contains("round trip");
         assertThat(replayed.healthAt(200)).isEqualTo(HealthStatus.AFFECTED);
@@ -45,7 +45,7 @@ class SilentFaultsTest {
 
     @Test
     void aWatchWithoutAStartRevisionIsFoundOnItsNode() throws IOException {
-        assertThat(scaled("findings/netsy/watch-without-revision").verdicts())
+        assertThat(scaled("recordings/netsy/watch-without-revision").verdicts())
                 .filteredOn(Verdict::firing)
                 .extracting(verdict -> verdict.condition() + " " + verdict.subject())
                 .containsOnly("compaction-stopped node-3");
@@ -53,12 +53,12 @@ class SilentFaultsTest {
 
     @Test
     void aLongWaitForTheNextCompactionIsNoStop() throws IOException {
-        assertThat(scaled("findings/netsy/slow-replication").fired()).doesNotContain("compaction-stopped");
+        assertThat(scaled("recordings/netsy/slow-replication").fired()).doesNotContain("compaction-stopped");
     }
 
     @Test
     void aLoneMainNodeThatStopsSettlingWarnsAfterAnHour() {
-        Replayed replayed = Replayed.of("findings/zksync/wallet-empty");
+        Replayed replayed = Replayed.of("recordings/zksync/wallet-empty");
         assertThat(replayed.firingAt(3600)).isEmpty();
         assertThat(replayed.firingAt(3800)).containsExactly("settlement-stopped");
         assertThat(replayed.incidentAt(3800).firstCause().next()).contains("balance");
@@ -85,7 +85,7 @@ class SilentFaultsTest {
             out.write((String.join("\n", scrapes) + "\n").getBytes(StandardCharsets.UTF_8));
         }
         Files.copy(
-                RESOURCES.resolve("findings/zksync/wallet-empty/quorumwatch.yaml"),
+                RESOURCES.resolve("recordings/zksync/wallet-empty/quorumwatch.yaml"),
                 directory.resolve(RecordingFiles.CONFIG));
 
         assertThat(Replayed.of(directory).verdicts())

@@ -22,12 +22,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Planned changes of a zipnet committee. UPDATE_DOCS=1 rewrites the examples of the manual. */
 class ZipnetChangesTest {
 
-    private static final String NEW_IDENTITY = "findings/zipnet/lower-minimum-then-new-identity";
+    private static final String NEW_IDENTITY = "recordings/zipnet/lower-minimum-then-new-identity";
 
     /** A fourth server joins at second 12, and server-3 is retired at 87. The configuration is never updated. */
     @Test
     void addingAndRetiringServersIsOneWarning() throws IOException {
-        Replayed run = Replayed.of("findings/zipnet/server-added");
+        Replayed run = Replayed.of("recordings/zipnet/server-added");
 
         assertThat(run.firingAt(60)).containsExactly("server-unwatched");
         assertThat(run.adviceAt(60, "server-2").message()).doesNotContain("server-unwatched");
@@ -35,7 +35,7 @@ class ZipnetChangesTest {
         assertThat(run.incidents())
                 .map(Incident::id)
                 .containsOnly(run.incidentAt(60).id());
-        assertInManual("server-added", "findings/zipnet/server-added", 60);
+        assertInManual("server-added", "recordings/zipnet/server-added", 60);
     }
 
     /** server-2 returns with a new key at second 105, and its old bundle stays. */
@@ -55,7 +55,7 @@ class ZipnetChangesTest {
         "lower-minimum-modelled, 186, 239, server-1"
     })
     void aHalfFinishedChangeNamesOnlyTheServersThatRemain(String recording, int from, int to, String remaining) {
-        Replayed run = Replayed.of("findings/zipnet/" + recording);
+        Replayed run = Replayed.of("recordings/zipnet/" + recording);
         for (int second = from; second <= to; second++) {
             RankedCause first = run.incidentAt(second).firstCause();
             assertThat(first.cause()).as("second %d", second).isEqualTo("settings-changing");
@@ -80,7 +80,7 @@ class ZipnetChangesTest {
 
     @Test
     void theManualShowsAStalledRound() throws IOException {
-        assertInManual("stall", "findings/zipnet/lower-minimum-modelled", 60);
+        assertInManual("stall", "recordings/zipnet/lower-minimum-modelled", 60);
     }
 
     private static void assertInManual(String block, String recording, int second) throws IOException {

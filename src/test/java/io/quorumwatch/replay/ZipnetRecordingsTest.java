@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("simulation")
 class ZipnetRecordingsTest {
 
-    private static final Path RECORDINGS = Path.of("src/test/resources/findings/zipnet");
+    private static final Path RECORDINGS = Path.of("src/test/resources/recordings/zipnet");
 
     private static Replayed replay(String name) {
         return Replayed.of(RECORDINGS.resolve(name));
@@ -43,7 +43,7 @@ class ZipnetRecordingsTest {
         esc-reverted | escalation | unexpected-commit | server-2 | entry reverted index=77 | Keep the logs;escalate
         esc-reverted-mosaik | escalation | unexpected-commit | server-2 | committed entries reverted | Keep the logs;escalate
         tdx-24h-of-peer | attestation-expiring | attestation-expiring | server-3 | 2026-12-26T06:07:40 | Restart server-3
-        tdx-expired-seed-words | attestation-refused | attestation-expired | server-3 | unauthorized | Restart server-3;attestation service
+        tdx-expired | attestation-refused | attestation-expired | server-3 | unauthorized | Restart server-3;attestation service
         """)
     void namesTheCauseAndItsFixThroughout(
             String name, String condition, String cause, String subject, String evidence, String fix) {
@@ -110,7 +110,7 @@ class ZipnetRecordingsTest {
     void everyPageOfAUniverseIncidentHasTheSameCause() throws IOException {
         Map<Path, Set<String>> parts = new TreeMap<>();
         List.of("acme.mainnet", "preview.alpha")
-                .forEach(name -> parts.put(RECORDINGS.resolve("universe-discovery/" + name), Set.of(name)));
+                .forEach(name -> parts.put(RECORDINGS.resolve("universe-discovery-" + name), Set.of(name)));
         List<Incident> pages = new ArrayList<>();
 
         new Replay(

@@ -34,7 +34,7 @@ class ZooKeeperRecordingsTest {
     /** The server addresses pass only the quorum ports. Later z1 restarts without its AdminServer, z2 is killed, and then z1. */
     @Test
     void anEnsembleBehindNatIsHealthyUntilItsHiddenVoterStops() {
-        Replayed replayed = Replayed.of("findings/zookeeper/behind-nat");
+        Replayed replayed = Replayed.of("recordings/zookeeper/behind-nat");
         assertThat(replayed.healthBetween(5, at(replayed, "11:56:05"))).containsExactly(HealthStatus.READY);
         assertThat(replayed.healthBetween(5, at(replayed, "11:56:47"))).allMatch(HealthStatus::healthy);
         assertThat(replayed.adviceAt(at(replayed, "11:56:46"), "z1").reason()).isEqualTo(Reason.MAY_BE_RUNNING);
@@ -44,7 +44,7 @@ class ZooKeeperRecordingsTest {
     @Test
     void aZxidGivesTheTermAndTheCommitIndex() {
         AgentConfig config =
-                TestClusters.loadAll(Path.of("src/test/resources/findings/zookeeper/behind-nat/quorumwatch.yaml"));
+                TestClusters.loadAll(Path.of("src/test/resources/recordings/zookeeper/behind-nat/quorumwatch.yaml"));
         VirtualWatch watch = new VirtualWatch(config.clusters().get(0), Instant.EPOCH, any -> FamilyFilter.NONE);
         String srvr =
                 "{\"command\": \"server_stats\", \"server_stats\": {\"server_state\": \"leader\", \"last_processed_zxid\": %d}}";
@@ -69,7 +69,7 @@ class ZooKeeperRecordingsTest {
 
     @Test
     void aVoterWithoutItsAdminServerIsNeitherDownNorALostQuorum() {
-        Replayed replayed = Replayed.of("findings/zookeeper/adminserver-off");
+        Replayed replayed = Replayed.of("recordings/zookeeper/adminserver-off");
         RestartAdvice advice = replayed.adviceAt(at(replayed, "10:17:45"), "zk-1");
         assertThat(advice.reason()).isEqualTo(Reason.MAY_BE_RUNNING);
         assertThat(advice.message()).contains("the leader counts more followers (1) than the agent sees (0)");
@@ -80,7 +80,7 @@ class ZooKeeperRecordingsTest {
 
     @Test
     void rejectedConnectionsWarnButDoNotBlockARestart() {
-        Replayed replayed = Replayed.of("findings/zookeeper/client-limit");
+        Replayed replayed = Replayed.of("recordings/zookeeper/client-limit");
         double second = at(replayed, "10:07:30");
         assertThat(replayed.incidentAt(second).causes().get(0).next()).contains("maxClientCnxns");
         assertThat(replayed.healthAt(second)).isEqualTo(HealthStatus.AFFECTED);
@@ -89,7 +89,7 @@ class ZooKeeperRecordingsTest {
 
     @Test
     void aVoterAndAnObserverWithoutAQuorumAreNotPartitioned() {
-        Replayed replayed = Replayed.of("findings/zookeeper/read-only-observer");
+        Replayed replayed = Replayed.of("recordings/zookeeper/read-only-observer");
         assertThat(replayed.fired()).contains("quorum-lost").doesNotContain("partition");
         assertThat(replayed.incidentAt(at(replayed, "10:08:34")).causes())
                 .noneMatch(cause -> cause.cause().equals("network-partition"));
@@ -97,7 +97,7 @@ class ZooKeeperRecordingsTest {
 
     @Test
     void aStoppedServerThatIsNoVoterMayHaveBeenRemoved() {
-        Replayed replayed = Replayed.of("findings/zookeeper/removed-server");
+        Replayed replayed = Replayed.of("recordings/zookeeper/removed-server");
         assertThat(replayed.incidentAt(Replayed.END).causes().get(0).next())
                 .contains("zk-1 is no longer in the ensemble", "take it out of the agent's configuration");
     }

@@ -42,10 +42,11 @@ public final class Recording {
         return new Recording(ALL.resolve(name));
     }
 
-    /** The names of the recordings of this kind, {@code mosaik} or {@code etcd}, sorted. */
+    /** The sorted names of the recordings of {@code mosaik} or {@code etcd} that have an {@code expect.json}. */
     public static List<String> names(String kind) {
         try (var directories = Files.list(ALL.resolve(kind))) {
             return directories
+                    .filter(directory -> Files.exists(directory.resolve("expect.json")))
                     .map(directory -> kind + "/" + directory.getFileName())
                     .sorted()
                     .toList();

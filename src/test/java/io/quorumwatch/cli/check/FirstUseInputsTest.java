@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Files that a new user writes are accepted by plain {@code check}, or rejected with their cause and nothing else. */
 class FirstUseInputsTest {
 
-    private static final Path INPUTS = Path.of("src/test/resources/findings/first-use");
+    private static final Path INPUTS = Path.of("src/test/resources/setup-mistakes");
 
     @TempDir
     private Path directory;

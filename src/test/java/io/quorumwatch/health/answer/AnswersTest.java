@@ -40,13 +40,13 @@ class AnswersTest {
             strings = {
                 "recordings/etcd/healthy",
                 "recordings/mosaik/healthy-3",
-                "lab-netsy/healthy",
-                "lab-consul/idle",
-                "lab-nomad/idle",
-                "lab-patroni/idle",
-                "lab-vault/idle",
-                "lab-zookeeper/idle",
-                "findings/interop/valid-and-reverted"
+                "recordings/netsy/healthy",
+                "recordings/consul/idle",
+                "recordings/nomad/idle",
+                "recordings/patroni/idle",
+                "recordings/vault/idle",
+                "recordings/zookeeper/idle",
+                "recordings/interop/valid-and-reverted"
             })
     void aHealthyClusterGetsOnlyYesUntilItsDataIsStale(String recording) {
         List<ClusterSnapshot> snapshots = replay(recording);
@@ -86,7 +86,7 @@ class AnswersTest {
             interop/forgery-replaced   | 32   | messages    | NO      | invalid cross-chain message
             """)
     void statesWhatIsSeen(String recording, int second, String key, State state, String text) {
-        ClusterSnapshot cluster = at("findings/" + recording, second);
+        ClusterSnapshot cluster = at("recordings/" + recording, second);
         assertThat(new Answers(cluster, cluster.at()).all())
                 .filteredOn(answer -> answer.question().key().equals(key))
                 .singleElement()
@@ -99,9 +99,9 @@ class AnswersTest {
 
     @Test
     void aSilentWatcherProvesNothingAlthoughScrapesGoOn() {
-        ClusterSnapshot scraped = at("findings/netsy/slow-replication", 40);
+        ClusterSnapshot scraped = at("recordings/netsy/slow-replication", 40);
         for (VerdictTable table : List.of(
-                VerdictTable.EMPTY, at("findings/netsy/slow-replication", 15).table())) {
+                VerdictTable.EMPTY, at("recordings/netsy/slow-replication", 15).table())) {
             ClusterSnapshot cluster = new ClusterSnapshot(scraped.state(), table, List.of(), scraped.at(), true);
             assertThat(new Answers(cluster, cluster.at()).all())
                     .filteredOn(answer -> !answer.question().conditions().isEmpty())
@@ -119,7 +119,7 @@ class AnswersTest {
                 "netsy/rolling-restart-idle"
             })
     void serviceIsNeverYesWithoutProofAndEveryUnknownSaysWhatItNeeds(String recording) {
-        assertThat(replay("findings/" + recording)).isNotEmpty().allSatisfy(cluster -> {
+        assertThat(replay("recordings/" + recording)).isNotEmpty().allSatisfy(cluster -> {
             List<Answer> answers = new Answers(cluster, cluster.at()).all();
             assertThat(answers)
                     .noneMatch(answer ->

@@ -27,7 +27,7 @@ class MembershipBlindSpotsTest {
         "learner-role-advice, `role: learner` on each learner"
     })
     void explainsTheDifference(String recording, String expected) throws IOException {
-        Path directory = Path.of("src/test/resources/findings/etcd", recording);
+        Path directory = Path.of("src/test/resources/recordings/etcd", recording);
         ClusterConfig cluster =
                 TestClusters.load(directory.resolve(RecordingFiles.CONFIG)).get(0);
         CaseFile file = new CaseFile(Profiles.load().profile(cluster).plan(cluster));

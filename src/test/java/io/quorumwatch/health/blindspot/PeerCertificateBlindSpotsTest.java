@@ -28,7 +28,7 @@ class PeerCertificateBlindSpotsTest {
     }
 
     private static List<BlindSpot> spots(String recording) {
-        Path directory = Path.of("src/test/resources/findings/etcd", recording);
+        Path directory = Path.of("src/test/resources/recordings/etcd", recording);
         Replay replay = new Replay(
                 TestClusters.loadAll(directory.resolve("quorumwatch.yaml")).clusters(),
                 Profiles.load(),

@@ -18,7 +18,7 @@ class CauseTrackerTest {
     @Test
     void aLeaderThatCommitsIsNotInAnotherCluster() {
         // Both followers restart behind a firewall that rejects new connections. They still dial out.
-        Replayed run = Replayed.of("findings/etcd/firewalld");
+        Replayed run = Replayed.of("recordings/etcd/firewalld");
 
         assertThat(run.incidents())
                 .flatExtracting(Incident::causes)
@@ -29,7 +29,7 @@ class CauseTrackerTest {
 
     @Test
     void aFormerPrimaryOnAnOldTimelineNeedsARewindOrARebuild() {
-        Replayed run = Replayed.of("findings/patroni/diverged");
+        Replayed run = Replayed.of("recordings/patroni/diverged");
 
         RankedCause cause = run.incidentAt(160).firstCause();
         assertThat(cause.cause()).isEqualTo("timeline-outdated");
@@ -39,7 +39,7 @@ class CauseTrackerTest {
 
     @Test
     void fencingDoesNotWaitForAProofOfWhyThePrimaryIsSilent() {
-        Incident page = Replayed.of("findings/patroni/diverged").incidentAt(60);
+        Incident page = Replayed.of("recordings/patroni/diverged").incidentAt(60);
 
         assertThat(page.firstCause().next()).contains("Keep clients away from it");
         assertThat(page.causes())
@@ -50,7 +50,7 @@ class CauseTrackerTest {
 
     @Test
     void anOrdinaryFailoverIsNoSplitBrain() {
-        assertThat(Replayed.of("findings/patroni/archive-failing").incidents())
+        assertThat(Replayed.of("recordings/patroni/archive-failing").incidents())
                 .isNotEmpty()
                 .flatExtracting(Incident::causes)
                 .noneMatch(cause ->
@@ -58,7 +58,7 @@ class CauseTrackerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"findings/vault/new-address, vault-1, 45, 75", "findings/nomad/wrong-certificate, nomad-2, 45, 80"})
+    @CsvSource({"recordings/vault/new-address, vault-1, 45, 75", "recordings/nomad/wrong-certificate, nomad-2, 45, 80"})
     void aRestartThatExposesAnotherFaultHasNotEnded(String recording, String member, int from, int until) {
         for (int second = from; second < until; second++) {
             Incident incident = Replayed.of(recording).incidentAt(second);
@@ -69,7 +69,7 @@ class CauseTrackerTest {
 
     @Test
     void aCrashInAPausedClusterPagesAndSaysHowToResume() {
-        assertThat(Replayed.of("findings/patroni/paused-then-crash").incidents())
+        assertThat(Replayed.of("recordings/patroni/paused-then-crash").incidents())
                 .filteredOn(incident -> incident.severity().pages())
                 .first()
                 .satisfies(page -> {
@@ -81,8 +81,9 @@ class CauseTrackerTest {
     @Test
     void theResolutionHasTheDurationOfTheOutage() {
         // The majority is killed at second 10 and started again at second 66.
-        Durations durations =
-                Replayed.of("lab/kill-majority").incidentAt(Replayed.END).durations();
+        Durations durations = Replayed.of("recordings/etcd/kill-majority")
+                .incidentAt(Replayed.END)
+                .durations();
 
         assertThat(durations.downMs()).isBetween(54_000L, 60_000L);
         assertThat(durations.degradedMs()).isBetween(durations.downMs(), 62_000L);

@@ -27,7 +27,7 @@ class EtcdCausesTest {
     private static List<Incident> updates(String recording) {
         return REPLAYS.computeIfAbsent(
                 recording,
-                name -> Replayed.of("findings/etcd/" + name).incidents().stream()
+                name -> Replayed.of("recordings/etcd/" + name).incidents().stream()
                         .filter(incident -> !incident.resolved())
                         .toList());
     }

@@ -26,9 +26,9 @@ class FirstCauseTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            findings/zookeeper/standalone     | zk-1 | Stop zk-1;keep a copy;`server.N` lines
-            lab-consul/own-cluster            | m1   | stop it;keep a copy;Do not join it
-            findings/patroni/promoted-by-hand | m2   | leader lock;Stop the other primary;copy its data directory
+            recordings/zookeeper/standalone     | zk-1 | Stop zk-1;keep a copy;`server.N` lines
+            recordings/consul/own-cluster            | m1   | stop it;keep a copy;Do not join it
+            recordings/patroni/promoted-by-hand | m2   | leader lock;Stop the other primary;copy its data directory
             """)
     void aSplitBrainIsNamedPagesAndEndsWithItsRepair(String recording, String side, String phrases) {
         Replayed replayed = Replayed.of(recording);
@@ -45,12 +45,12 @@ class FirstCauseTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            findings/patroni/two-primaries       | split-brain           | leader lock
-            findings/vault/audit-device-blocked  | audit-slow            | find the device
-            findings/vault/on-consul             | storage-failing       | `storage` stanza
-            findings/vault/new-node-cannot-serve | leader-lookup-failing | prints the error
-            findings/netsy/replica-disk-full     | disk-full             | before it has space
-            findings/zksync/briefly-unready      | member-unstable       | read its log
+            recordings/patroni/two-primaries       | split-brain           | leader lock
+            recordings/vault/audit-device-blocked  | audit-slow            | find the device
+            recordings/vault/on-consul             | storage-failing       | `storage` stanza
+            recordings/vault/new-node-cannot-serve | leader-lookup-failing | prints the error
+            recordings/netsy/replica-disk-full     | disk-full             | before it has space
+            recordings/zksync/briefly-unready      | member-unstable       | read its log
             """)
     void namesTheCauseAndItsStep(String recording, String cause, String phrase) {
         assertThat(ledBy(Replayed.of(recording), cause))
@@ -59,7 +59,7 @@ class FirstCauseTest {
 
     @Test
     void aReplicaWithAFullDiskGetsNoRestartForItsGap() {
-        assertThat(ledBy(Replayed.of("findings/netsy/replica-disk-full"), "replica-data-gap"))
+        assertThat(ledBy(Replayed.of("recordings/netsy/replica-disk-full"), "replica-data-gap"))
                 .allSatisfy(incident -> assertThat(incident.causes())
                         .noneMatch(cause -> cause.cause().equals("disk-full")));
     }
@@ -67,7 +67,7 @@ class FirstCauseTest {
     /** Both standbys are stopped from second 18 to 63, and the backend from 89 to 155. */
     @Test
     void vaultOnAnotherBackendServesWithoutItsStandbys() {
-        Replayed replayed = Replayed.of("findings/vault/on-consul");
+        Replayed replayed = Replayed.of("recordings/vault/on-consul");
 
         assertThat(replayed.healthBetween(5, 88)).containsOnly(HealthStatus.READY, HealthStatus.AFFECTED);
         assertThat(replayed.incidentAt(60).severity().pages()).isFalse();
@@ -77,14 +77,14 @@ class FirstCauseTest {
 
     @Test
     void aNewVaultNodeThatFailsDoesNotPage() {
-        assertThat(Replayed.of("findings/vault/new-node-cannot-serve").incidents())
+        assertThat(Replayed.of("recordings/vault/new-node-cannot-serve").incidents())
                 .isNotEmpty()
                 .noneMatch(incident -> incident.severity().pages());
     }
 
     @Test
     void twoStartsDoNotProveACrashLoop() {
-        assertThat(ledBy(Replayed.of("lab/crash-loop"), "crash-loop"))
+        assertThat(ledBy(Replayed.of("recordings/etcd/crash-loop"), "crash-loop"))
                 .map(Incident::firstCause)
                 .filteredOn(cause -> cause.supporting().stream().anyMatch(fact -> fact.contains("has started 2 times")))
                 .isNotEmpty()
@@ -104,7 +104,7 @@ class FirstCauseTest {
     @ParameterizedTest
     @ValueSource(strings = {"consul", "nomad", "vault", "zookeeper"})
     void lostPeersAloneDoNotProveAPartition(String system) {
-        assertThat(ledBy(Replayed.of("lab-" + system + "/isolate-follower"), "network-partition"))
+        assertThat(ledBy(Replayed.of("recordings/" + system + "/isolate-follower"), "network-partition"))
                 .isNotEmpty()
                 .noneMatch(incident -> incident.firstCause().likelihood() == Likelihood.VERY_LIKELY);
     }

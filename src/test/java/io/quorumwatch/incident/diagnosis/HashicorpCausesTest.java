@@ -41,7 +41,7 @@ class HashicorpCausesTest {
             nomad/connection-limit     | connections-failing  | http_max_conns_per_client
             """)
     void namesTheCauseAndItsRemedy(String recording, String cause, String phrases) {
-        List<RankedCause> causes = Replayed.of("findings/" + recording).incidents().stream()
+        List<RankedCause> causes = Replayed.of("recordings/" + recording).incidents().stream()
                 .flatMap(incident -> incident.causes().stream())
                 .toList();
 

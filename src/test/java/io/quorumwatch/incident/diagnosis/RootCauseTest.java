@@ -21,7 +21,7 @@ class RootCauseTest {
     private final Case committee = Case.of(3);
 
     private static Incident last(String recording) {
-        return Replayed.of("findings/zipnet/" + recording).incidentAt(Replayed.END);
+        return Replayed.of("recordings/zipnet/" + recording).incidentAt(Replayed.END);
     }
 
     private static RankedCause causeOf(Incident incident, String condition) {
@@ -59,7 +59,7 @@ class RootCauseTest {
 
     @Test
     void ticketIsTheFirstCauseThroughout() {
-        Replayed replay = Replayed.of("findings/zipnet/ticket-expiry-then-kill");
+        Replayed replay = Replayed.of("recordings/zipnet/ticket-expiry-then-kill");
         assertThat(replay.incidents().stream()
                         .map(incident -> incident.firstCause().cause())
                         .distinct())
@@ -78,7 +78,7 @@ class RootCauseTest {
 
     @Test
     void rollingRestartIsNotMistakenForAnotherFault() {
-        assertThat(Replayed.of("findings/zipnet/rolling-restart").incidents())
+        assertThat(Replayed.of("recordings/zipnet/rolling-restart").incidents())
                 .allMatch(incident -> !incident.severity().pages()
                         && incident.firstCause().cause().equals(Cause.MEMBER_RESTARTED));
     }

@@ -47,7 +47,7 @@ class ServiceCausesTest {
             """)
     void namesTheCauseOnRealServers(String recording, int second, String cause, String step) {
         RankedCause first =
-                Replayed.of("findings/" + recording).incidentAt(second).firstCause();
+                Replayed.of("recordings/" + recording).incidentAt(second).firstCause();
         assertThat(first.cause()).isEqualTo(cause);
         assertThat(first.next()).contains(step);
     }
@@ -55,7 +55,7 @@ class ServiceCausesTest {
     @Test
     void standbysThatWaitForTheirBackendAreNotRestarted() {
         List<RankedCause> causes =
-                Replayed.of("findings/vault/backend-hangs").incidentAt(70).causes();
+                Replayed.of("recordings/vault/backend-hangs").incidentAt(70).causes();
         assertThat(causes).extracting(RankedCause::cause).contains("storage-failing");
         assertThat(causes)
                 .noneMatch(cause ->
@@ -64,7 +64,7 @@ class ServiceCausesTest {
 
     @Test
     void aStandaloneServerIsNotTakenForAnUnmonitoredVoter() {
-        assertThat(Replayed.of("findings/zookeeper/all-standalone").incidents().stream()
+        assertThat(Replayed.of("recordings/zookeeper/all-standalone").incidents().stream()
                         .flatMap(incident -> incident.causes().stream()))
                 .extracting(RankedCause::cause)
                 .contains("split-brain")
@@ -91,7 +91,8 @@ class ServiceCausesTest {
 
     @Test
     void theFirstInterruptionOfAFlappingLinkProvesNoOtherCause() {
-        assertThat(Replayed.of("lab/flapping-follower").incidents().stream().map(Incident::firstCause))
+        assertThat(Replayed.of("recordings/etcd/flapping-follower").incidents().stream()
+                        .map(Incident::firstCause))
                 .filteredOn(cause -> cause.likelihood() == VERY_LIKELY)
                 .extracting(RankedCause::cause)
                 .containsOnly("link-flapping");
@@ -99,7 +100,7 @@ class ServiceCausesTest {
 
     @Test
     void aPendingFaultRanksAboveThoseThatHaveEnded() {
-        Replayed run = Replayed.of("findings/patroni/recovered-cause-first");
+        Replayed run = Replayed.of("recordings/patroni/recovered-cause-first");
         RankedCause first = run.incidentAt(run.secondOf(Instant.parse("2026-12-26T09:51:10Z")))
                 .firstCause();
         assertThat(first.cause()).isEqualTo("replica-not-streaming");

@@ -34,7 +34,7 @@ class WholeFaultStepsTest {
     })
     void aRecordedFaultKeepsItsCauseAndStep(
             String recording, int from, int to, String cause, String right, String wrong) {
-        Replayed replayed = Replayed.of("findings/" + recording);
+        Replayed replayed = Replayed.of("recordings/" + recording);
         for (int second = from; second <= to; second++) {
             RankedCause first = replayed.incidentAt(second).firstCause();
             assertThat(first.cause()).as("second %d", second).isEqualTo(cause);
@@ -44,7 +44,7 @@ class WholeFaultStepsTest {
 
     @Test
     void netsyNodesAreRestartedOnlyOnceThePeerPortIsOpen() {
-        Replayed replayed = Replayed.of("findings/netsy/peer-port-closed");
+        Replayed replayed = Replayed.of("recordings/netsy/peer-port-closed");
         assertThat(replayed.incidents())
                 .filteredOn(incident -> replayed.secondOf(incident.at()) < 125)
                 .isNotEmpty()

@@ -21,7 +21,7 @@ class GrayFailuresTest {
     /** The leader's fsync blocks from second 17 to 124. */
     @Test
     void aStalledLeaderDiskIsNamedAndTheClusterServesThroughout() {
-        Replayed run = Replayed.of("findings/etcd/leader-disk-stall");
+        Replayed run = Replayed.of("recordings/etcd/leader-disk-stall");
 
         assertThat(run.healthBetween(2, END)).doesNotContain(HealthStatus.NOT_READY);
         assertThat(onlyStep(run, 30, 123, "disk-stalled")).contains("log of m0", "A restart does not help");
@@ -33,7 +33,7 @@ class GrayFailuresTest {
     /** Every fsync takes 3 s from second 17 to 339. */
     @Test
     void slowDisksAreNeverStalledOrFrozen() {
-        Replayed run = Replayed.of("findings/etcd/all-disks-slow");
+        Replayed run = Replayed.of("recordings/etcd/all-disks-slow");
 
         assertThat(run.incidents())
                 .flatExtracting(Incident::causes)
@@ -45,7 +45,7 @@ class GrayFailuresTest {
     /** m0 starts at second 43 and serves from 155. */
     @Test
     void aMemberThatReceivesASnapshotIsWaitedFor() {
-        Replayed run = Replayed.of("findings/etcd/snapshot-catch-up");
+        Replayed run = Replayed.of("recordings/etcd/snapshot-catch-up");
 
         assertThat(onlyStep(run, 55, 153, "snapshot-in-transfer")).startsWith("Let m0 receive");
         assertThat(run.incidentAt(END).resolved()).isTrue();
@@ -54,7 +54,7 @@ class GrayFailuresTest {
     /** m0 panics on every start from second 27, and is replaced at 143. */
     @Test
     void aWipedMemberMustBeRemovedAndAdded() {
-        Replayed run = Replayed.of("findings/etcd/wiped-data-directory");
+        Replayed run = Replayed.of("recordings/etcd/wiped-data-directory");
 
         assertThat(run.firingAt(40)).contains("crash-loop");
         assertThat(onlyStep(run, 40, 142, "crash-loop"))
@@ -69,7 +69,7 @@ class GrayFailuresTest {
     /** m0 is added again at second 25 and started as a new cluster; it is corrected at 112. */
     @Test
     void anUnstartedVoterIsMatchedToTheMemberAtItsHost() {
-        Replayed run = Replayed.of("findings/etcd/cluster-id-mismatch");
+        Replayed run = Replayed.of("recordings/etcd/cluster-id-mismatch");
 
         assertThat(onlyStep(run, 50, 111, "cluster-id-mismatch"))
                 .contains(
@@ -84,7 +84,7 @@ class GrayFailuresTest {
     /** The peer ports were not checked in this recording. m0 is restarted at second 91, and the certificates are renewed at 172. */
     @Test
     void aMemberThatCannotRejoinOverTlsHasOneStepThatNamesThePeerPort() {
-        Replayed run = Replayed.of("findings/etcd/peer-certificate-expiry");
+        Replayed run = Replayed.of("recordings/etcd/peer-certificate-expiry");
 
         assertThat(onlyStep(run, 98, 171, "peer-certificate-invalid")).contains("-connect 10.77.1.1:2380");
         assertThat(run.incidentAt(END).resolved()).isTrue();
@@ -93,7 +93,7 @@ class GrayFailuresTest {
     /** The check shows the peer certificate of m0 as valid until second 22, for another address from 44, and as correct from 64. */
     @Test
     void anExpiredOrMisnamedPeerCertificateRefusesEveryRestart() {
-        Replayed run = Replayed.of("findings/etcd/peer-certificates-checked");
+        Replayed run = Replayed.of("recordings/etcd/peer-certificates-checked");
 
         assertThat(run.incidentAt(18).firstCause().next())
                 .startsWith("Renew the peer certificate of m0")
@@ -109,7 +109,7 @@ class GrayFailuresTest {
     /** m0 is removed at second 18, and a supervisor keeps starting it until 95. */
     @Test
     void aRemovedMemberThatKeepsExitingHasNotLostItsData() {
-        Replayed run = Replayed.of("findings/etcd/removed-member");
+        Replayed run = Replayed.of("recordings/etcd/removed-member");
 
         assertThat(causes(run, 23, 94))
                 .allMatch(cause -> cause.next().startsWith("Take m0 out of the agent's configuration"));

@@ -141,7 +141,7 @@ class RecordedOutagesTest {
     }
 
     private static EtcdEvaluation replay(String name, int poll, int seconds, Predicate<String> families) {
-        Recording recording = Recording.of("../findings/etcd/" + name);
+        Recording recording = Recording.of("etcd/" + name);
         ClusterConfig cluster = TestClusters.changed(recording.clusters().get(0), Duration.ofSeconds(poll));
         EtcdEvaluation etcd = new EtcdEvaluation(cluster);
         List<Look> scrapes = recording.looks(cluster, families);

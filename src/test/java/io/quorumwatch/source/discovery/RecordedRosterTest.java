@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class RecordedRosterTest {
 
     private static List<MemberConfig> watchedAfter(String recording, String more) throws Exception {
-        Path directory = Path.of("src/test/resources/findings", recording);
+        Path directory = Path.of("src/test/resources/recordings", recording);
         ClusterConfig recorded =
                 TestClusters.load(directory.resolve("quorumwatch.yaml")).get(0);
         String text = "clusters: [{name: c, profile: " + recorded.profile() + ", members: ['"

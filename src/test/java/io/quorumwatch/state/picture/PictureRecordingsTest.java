@@ -27,7 +27,7 @@ class PictureRecordingsTest {
     /** Both followers restarted behind a firewall that rejects new inbound connections. Every write through etcd-2 succeeded. */
     @Test
     void followersThatOnlyDialOutAreNotGoneWhileTheLeaderCommits() throws IOException {
-        List<Picture> pictures = pictures("findings/etcd/firewalld");
+        List<Picture> pictures = pictures("recordings/etcd/firewalld");
         Picture last = pictures.get(pictures.size() - 1);
 
         assertThat(last.leadership().leader()).isEqualTo("etcd-2");
@@ -37,7 +37,9 @@ class PictureRecordingsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lab-patroni/kill-leader", "lab-nomad/kill-leader", "lab-vault/kill-leader"})
+    @ValueSource(
+            strings = {"recordings/patroni/kill-leader", "recordings/nomad/kill-leader", "recordings/vault/kill-leader"
+            })
     void aKilledLeaderDepartsIsReplacedAndReturns(String recording) throws IOException {
         JsonNode truth = new ObjectMapper()
                 .readTree(RESOURCES.resolve(recording).resolve("truth.json").toFile());
