@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Owns a cluster's {@link Outage}, and the condition {@code cluster-not-ready} that fires during it. It alone decides when an outage pages,
  * pages again and ends. Other conditions can make it page earlier, but cannot hold it back. Not thread-safe.
+ *
+ * <p>An outage ends with proof of service, but waits up to 30 s for its other pages to end. A relapse within the flap period pages once.
+ * Its alert then stays open until the cluster has served for that period, and a further failure pages again only if it lasts as long.
  */
 final class OutageTracker {
 

@@ -22,6 +22,16 @@ import org.jspecify.annotations.Nullable;
  * The one rule for what is news: a {@link Statement} that differs from the receiver's latest message, once it has differed for long enough.
  * Changes that belong together then share a message, and a change that reverts in time needs none. Pure.
  *
+ * <table>
+ * <caption>How long a difference must last</caption>
+ * <tr><td>No wait<td>A page, a higher severity, a page's first outage or cause, the withdrawal of a destructive step, a resolution
+ * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, another failed member
+ * <tr><td>{@link #CONFIRMATION}<td>Service returns or is in doubt, a lower severity, a condition without a proven cause, a page's new step
+ * <tr><td>{@link #STABILITY}<td>A warning's new step, lost sight of an outage, a fault that has ended, a recent failure that returns
+ * </table>
+ *
+ * <p>A new guess, or a symptom that comes or goes, is no news.
+ *
  * @param everyChange whether the receiver gets every change at once, because it groups and delays them by itself
  * @param forPeople whether the receiver shows only the short message
  * @param absenceGrace how long a member may be merely absent before that is news; zero if routine work is news like anything else

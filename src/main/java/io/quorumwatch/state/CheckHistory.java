@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one member's client checks have shown, and the evidence that they are weighed against. Immutable.
  *
+ * <p>A failed check only warns while other clients have written through the member within {@link #RECENT}. Where a system reports only
+ * activity and not success, a timeout, a full disk or a read-only server still counts as not serving.
+ *
  * @param passed the kinds of check that have passed through this member
  * @param ran the kinds of check that have had any result
  * @param writes the latest scrapes in which a counter of client writes grew, oldest first

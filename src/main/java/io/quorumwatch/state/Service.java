@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whether clients can use a cluster: serving, not serving or unknown. Health, impact and restart advice all read this answer.
  *
+ * <p>Proof of service expires, even while the agent is paused. It is valid for three poll intervals, the scrape timeout and the election
+ * allowance. A pause extends that to at most twice as long plus {@link #MAX_PAUSE}.
+ *
  * @param reason why there is no proof that it serves; null while there is
  * @param since when the proof began or ended; null before the first scrape
  */

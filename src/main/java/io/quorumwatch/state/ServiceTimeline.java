@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Its periods are contiguous and end at the latest reading that decided anything. A failure often shows only after it began, so recent
  * serving time can still become downtime.
+ *
+ * <p>Downtime runs from the first failure that a client would notice to the next proof of service. Unseen time does not split an outage,
+ * and up to 30 s of it between two failures counts as downtime.
  */
 public final class ServiceTimeline {
 

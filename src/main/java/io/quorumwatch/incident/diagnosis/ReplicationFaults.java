@@ -32,7 +32,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The table of replication faults, which the manual's page on incidents repeats. Only a measured disk is proven: the others are inferred. */
+/**
+ * The table of replication faults. Only a measured disk is proven: the others are inferred.
+ *
+ * <table>
+ * <caption>For each member, the first row that matches decides</caption>
+ * <tr><td>Its metrics show that a log write does not return, or is slow<td>{@code disk-stalled}, {@code disk-slow}
+ * <tr><td>Repeated short interruptions without a restart<td>{@code link-flapping}
+ * <tr><td>Entries arrive late, or it keeps losing a leader that stays in office<td>{@code network-slow}, or {@code leader-interrupted} if all followers do
+ * <tr><td>It restarted, and receives nothing from an available leader<td>{@code member-not-rejoined}
+ * <tr><td>An etcd follower keeps its leader and does not wait for its disk, but gets no entries<td>{@code entries-not-arriving}
+ * <tr><td>Its index stops, and no received entry awaits its disk<td>{@code network-partition}
+ * <tr><td>It stops while writes wait and heartbeats pass<td>{@code disk-stalled}
+ * <tr><td>Only heartbeats, only forwarded requests or one direction of a link fail<td>{@code link-one-way}
+ * </table>
+ *
+ * <p>Links that no such fault accounts for are cut or partitioned.
+ */
 record ReplicationFaults(CaseFile file, Instant now) {
 
     /** A shorter wait counts as one slow fsync. */

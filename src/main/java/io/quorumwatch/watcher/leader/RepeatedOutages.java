@@ -13,7 +13,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
-/** Reports outages that recur, although each may be too short for any other condition. */
+/**
+ * Reports outages that recur, although each may be too short for any other condition.
+ *
+ * <p>An outage that began with the stop, restart or replacement of a single member does not count, so a rolling restart stays quiet.
+ */
 final class RepeatedOutages {
 
     private static final Duration WINDOW = Duration.ofMinutes(10);
