@@ -17,79 +17,56 @@ import org.jspecify.annotations.Nullable;
  * Holds if there is no recent backup of a plausible size, or if the latest attempt has left a smaller file. Blocks.
  *
  * @param pattern an absolute path whose parts may be globs
- * @param minBytes null for the default, which rejects only a file without content
+ * @param minBytes null to compare each size with that of the earlier backups
  */
 record BackupFiles(Path pattern, Duration maxAge, @Nullable Long minBytes) implements Watcher {
 
     /** A small file that has changed within this time may still be being written. */
     private static final Duration WRITING = Duration.ofMinutes(30);
 
-    private static final Pattern COMPRESSED = Pattern.compile("(?is).*\\.(t?gz|t?bz2|t?xz|zstd?|lz4|zip|7z)");
-
-    /** Compressing nothing still gives a header, which can include a file name. */
-    private static final long MIN_COMPRESSED_BYTES = 128;
-
-    /** The newest file of all, and the newest that is large enough. */
-    private static final class Newest {
-        @Nullable
-        Match attempt;
-
-        @Nullable
-        Match backup;
-    }
-
     @Override
     public Future<@Nullable Boolean> holds(WatcherContext cluster) throws IOException {
-        Newest newest = new Newest();
-        FileSearch search = new FileSearch(pattern, match -> {
-            if (BackupWatchers.isPlausible(match.modified(), cluster.now())) {
-                newest.attempt = later(newest.attempt, match);
-                if (match.bytes() >= requiredBytes(match)) {
-                    newest.backup = later(newest.backup, match);
-                }
-            }
-        });
-        search.run();
-        return BackupWatchers.answer(
-                newest.attempt == null ? search.whyEmpty() : problem(newest.attempt, newest.backup, cluster), cluster);
+        FileSearch search = FileSearch.run(pattern, cluster.now());
+        String problem = problem(search, cluster);
+        // The missing backup may be in the folder that cannot be read.
+        return problem != null && search.unreadable() != null ? Future.succeededFuture() : BackupWatchers.answer(problem, cluster);
     }
 
-    private @Nullable String problem(Match attempt, @Nullable Match backup, WatcherContext cluster) {
+    /** The watcher that holds if there is no proof of a backup because a folder cannot be read. */
+    Future<@Nullable Boolean> isUnreadable(WatcherContext cluster) throws IOException {
+        FileSearch search = FileSearch.run(pattern, cluster.now());
+        Path folder = search.unreadable();
+        boolean holds = folder != null && problem(search, cluster) != null;
+        if (folder != null && holds) {
+            cluster.addEvidence("path", folder);
+        }
+        return Future.succeededFuture(holds);
+    }
+
+    private @Nullable String problem(FileSearch search, WatcherContext cluster) {
+        if (search.matches().isEmpty()) {
+            return search.whyEmpty();
+        }
+        BackupSeries series = new BackupSeries(search.matches(), minBytes);
+        Match attempt = series.attempt();
+        Match backup = series.latest();
         Match shown = backup == null ? attempt : backup;
         cluster.addEvidence("file", shown.file());
         cluster.addEvidence("bytes", shown.bytes());
         if (backup == null) {
-            return tooSmall(attempt);
+            return series.tooSmall();
         }
         Instant modified = backup.modified().truncatedTo(ChronoUnit.SECONDS);
         cluster.addEvidence(Figures.LAST_BACKUP_AT, modified);
         if (attempt.modified().isAfter(backup.modified()) && isOlder(attempt, WRITING, cluster.now())) {
-            return tooSmall(attempt);
+            return series.tooSmall();
         }
         return isOlder(backup, maxAge, cluster.now())
-                ? "the newest backup, " + backup.file() + ", is from " + modified
+                ? "the newest backup, " + backup.file() + ", is from " + modified + series.ignored()
                 : null;
-    }
-
-    private String tooSmall(Match attempt) {
-        return "the newest file, " + attempt.file() + ", "
-                + (attempt.bytes() == 0
-                        ? "is empty"
-                        : "has only " + attempt.bytes() + " of at least " + requiredBytes(attempt) + " bytes");
-    }
-
-    private long requiredBytes(Match match) {
-        if (minBytes != null) {
-            return minBytes;
-        }
-        return COMPRESSED.matcher(match.file().toString()).matches() ? MIN_COMPRESSED_BYTES : 1;
     }
 
     private static boolean isOlder(Match match, Duration age, Instant now) {
         return match.modified().plus(age).isBefore(now);
-    }
-
-    private static Match later(@Nullable Match known, Match other) {
-        return known == null || other.modified().isAfter(known.modified()) ? other : known;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.backup;
 
+import java.util.stream.Stream;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.config.AgentConfig;
@@ -21,7 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps {@code backup-overdue} registered for each cluster that has the setting {@code backup}. Not thread-safe. */
+/** Keeps the backup conditions registered for each cluster that has the setting {@code backup}. Not thread-safe. */
 public final class BackupWatchers {
 
     /** How far the clock of a file server or of another agent may be ahead. */
@@ -44,7 +45,9 @@ public final class BackupWatchers {
         Backup backup = cluster.options().backup();
         return backup == null
                 ? List.of()
-                : List.of(Declaration.of(options(backup)).entry());
+                : Stream.concat(Stream.of(overdue(backup)), Stream.ofNullable(backup.files()).map(files -> unreadable(backup)))
+                        .map(options -> Declaration.of(options).entry())
+                        .toList();
     }
 
     /** Removes the watchers whose settings are not in this configuration. */
@@ -54,6 +57,7 @@ public final class BackupWatchers {
             if (!backup.equals(wanted.get(cluster))) {
                 registered.remove(cluster);
                 registry.remove(cluster, Backup.CONDITION);
+                registry.remove(cluster, Backup.UNREADABLE);
             }
         });
     }
@@ -62,7 +66,7 @@ public final class BackupWatchers {
     public void register(AgentConfig config) {
         settings(config).forEach((cluster, backup) -> {
             if (!registered.containsKey(cluster)) {
-                registry.add(Registration.onWorker(cluster, options(backup), watcher(backup)));
+                register(cluster, backup);
                 registered.put(cluster, backup);
             }
         });
@@ -78,21 +82,36 @@ public final class BackupWatchers {
         return settings;
     }
 
-    private Watcher watcher(Backup backup) {
-        return backup.files() != null
-                ? new BackupFiles(backup.files(), backup.maxAge(), backup.minBytes())
-                : cluster -> answer(tracker.reports().problem(cluster, backup.maxAge()), cluster);
+    private void register(String name, Backup backup) {
+        if (backup.files() == null) {
+            Watcher reports = cluster -> answer(tracker.reports().problem(cluster, backup.maxAge()), cluster);
+            registry.add(Registration.onWorker(name, overdue(backup), reports));
+        } else {
+            BackupFiles files = new BackupFiles(backup.files(), backup.maxAge(), backup.minBytes());
+            registry.add(Registration.onWorker(name, overdue(backup), files));
+            registry.add(Registration.onWorker(name, unreadable(backup), files::isUnreadable));
+        }
     }
 
-    private static WatcherOptions options(Backup backup) {
-        String maxAge = DurationText.format(backup.maxAge());
+    private static WatcherOptions options(String condition, Backup backup) {
         Duration tenth = backup.maxAge().dividedBy(10);
         Duration pending = tenth.compareTo(PENDING) < 0 ? tenth : PENDING;
-        WatcherOptions options = new WatcherOptions(Backup.CONDITION)
+        return new WatcherOptions(condition)
                 .setConcern("backup")
                 .setSeverity(Severity.valueOf(backup.severity().toUpperCase(Locale.ROOT)))
                 .setPendingPeriod(pending)
                 .setInterval(pending.dividedBy(2));
+    }
+
+    private static WatcherOptions unreadable(Backup backup) {
+        return options(Backup.UNREADABLE, backup)
+                .setSummary("the agent may not read its backup folder")
+                .setStep("Let the agent's user list and enter the folder ({detail.path}). It opens no backup file.");
+    }
+
+    private static WatcherOptions overdue(Backup backup) {
+        String maxAge = DurationText.format(backup.maxAge());
+        WatcherOptions options = options(Backup.CONDITION, backup);
         return backup.files() != null
                 ? options.setSummary("its latest backup is missing, too small or older than " + maxAge)
                         .setStep("Check the backup job of {cluster} ({detail.problem}), then run it.")

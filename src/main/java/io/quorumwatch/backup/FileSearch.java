@@ -1,5 +1,9 @@
 package io.quorumwatch.backup;
 
+import java.util.Collection;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Comparator;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -19,25 +23,49 @@ final class FileSearch {
 
     private static final Pattern WILDCARD = Pattern.compile("[*?\\[{]");
 
-    /** Hidden and unfinished files, locks, logs and checksums. A job that fails leaves these too. */
+    /** Hidden and unfinished files, locks, logs (also rotated ones) and checksums. A job that fails leaves these too. */
     private static final Pattern BY_PRODUCT = Pattern.compile(
-            "(?is)\\..*|.*~|(.*\\.)?(part|partial|filepart|tmp|temp|incomplete|inprogress|failed|lock|lck|pid|log|err|(md5|sha\\d+)(sums?)?)");
+            "(?is)\\..*|.*~|(.*\\.)?(part|partial|filepart|tmp|temp|incomplete|inprogress|failed|lock|lck|pid|log|err|(md5|sha\\d+)(sums?)?)"
+            + "|.*\\.(log|err)([.-]\\d[\\d-]*)?(\\.(gz|bz2|xz|zst))?");
+
+    /** Only the newest files are kept. */
+    private static final int MAX_MATCHES = 10_000;
 
     /** A regular file. */
-    record Match(Path file, Instant modified, long bytes) {}
+    record Match(Path file, Instant modified, long bytes) {
 
-    private final Path pattern;
-    private final Consumer<Match> found;
-    private @Nullable String obstacle;
-
-    /** The pattern is an absolute path, and each of its parts may be a glob. */
-    FileSearch(Path pattern, Consumer<Match> found) {
-        this.pattern = pattern;
-        this.found = found;
+        /** Of files with one time, the larger counts as the older, so that the smaller is compared with it. */
+        static final Comparator<Match> OLDEST_FIRST =
+                Comparator.comparing(Match::modified).thenComparingLong(match -> -match.bytes()).thenComparing(Match::file);
     }
 
-    void run() throws IOException {
-        visit(Objects.requireNonNull(pattern.getRoot()), 0);
+    private final Path pattern;
+    private final Instant now;
+    private final Queue<Match> matches = new PriorityQueue<>(Match.OLDEST_FIRST);
+    private @Nullable String obstacle;
+    private @Nullable Path denied;
+    private Instant deniedChangedAt = Instant.MIN;
+
+    private FileSearch(Path pattern, Instant now) {
+        this.pattern = pattern;
+        this.now = now;
+    }
+
+    /** The pattern is an absolute path, and each of its parts may be a glob. */
+    static FileSearch run(Path pattern, Instant now) throws IOException {
+        FileSearch search = new FileSearch(pattern, now);
+        search.visit(Objects.requireNonNull(pattern.getRoot()), 0);
+        return search;
+    }
+
+    Collection<Match> matches() {
+        return matches;
+    }
+
+    /** A folder that the agent may not read, and that may have a newer file than all matches; null if there is none. */
+    @Nullable
+    Path unreadable() {
+        return matches.stream().anyMatch(match -> match.modified().isAfter(deniedChangedAt)) ? null : denied;
     }
 
     /** Explains a search that found nothing. */
@@ -58,8 +86,21 @@ final class FileSearch {
             if (depth < pattern.getNameCount() && pattern.startsWith(path)) {
                 obstacle = "there is no directory " + path;
             }
-        } catch (AccessDeniedException denied) {
-            obstacle = "the agent may not read " + denied.getFile();
+        } catch (AccessDeniedException refused) {
+            deny(path);
+        }
+    }
+
+    /** The obstacle is the deepest part of the path that the agent can still see. */
+    private void deny(Path path) {
+        Path folder = path;
+        while (!Files.isDirectory(folder) && folder.getParent() != null) {
+            folder = folder.getParent();
+        }
+        Instant changedAt = Instant.ofEpochMilli(folder.toFile().lastModified());
+        if (!folder.endsWith("lost+found") && changedAt.isAfter(deniedChangedAt)) {
+            denied = folder;
+            deniedChangedAt = changedAt;
         }
     }
 
@@ -87,10 +128,19 @@ final class FileSearch {
     private void read(Path file) throws IOException {
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
         if (attributes.isRegularFile()) {
-            found.accept(new Match(file, attributes.lastModifiedTime().toInstant(), attributes.size()));
+            keep(new Match(file, attributes.lastModifiedTime().toInstant(), attributes.size()));
         } else if (attributes.isDirectory() && obstacle == null) {
             obstacle =
                     "no file matches " + pattern + "; for backups in folders, set files to " + pattern.resolve("FILE");
+        }
+    }
+
+    private void keep(Match match) {
+        if (BackupWatchers.isPlausible(match.modified(), now)) {
+            matches.add(match);
+        }
+        if (matches.size() > MAX_MATCHES) {
+            matches.remove();
         }
     }
 }

@@ -1,4 +1,4 @@
-/** The condition {@code backup-overdue}. Its watchers are registered as an application's own are, and use nothing else of the evaluation. */
+/** The conditions {@code backup-overdue} and {@code backup-unreadable}. Their watchers are registered as an application's own are, and use nothing else of the evaluation. */
 @NullMarked
 package io.quorumwatch.backup;
 

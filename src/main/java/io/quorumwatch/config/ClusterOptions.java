@@ -47,6 +47,9 @@ public record ClusterOptions(
         /** The condition that these settings turn on. */
         public static final String CONDITION = "backup-overdue";
 
+        /** The further condition that {@code files} turns on. */
+        public static final String UNREADABLE = "backup-unreadable";
+
         /** Creates settings with the default size and severity. */
         public Backup(Duration maxAge, @Nullable Path files) {
             this(maxAge, files, null, DEFAULT_SEVERITY);

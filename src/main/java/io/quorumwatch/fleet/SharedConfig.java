@@ -136,6 +136,8 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
     /** A watcher that only some agents have is not evaluated while the others own its cluster. */
     private static Stream<String> watchers(WatchPlan plan) {
         return plan.catalogue().registered().stream()
+                // It comes with backup-overdue, and released agents lack it.
+                .filter(each -> !each.key().equals(ClusterOptions.Backup.UNREADABLE))
                 .map(each -> plan.watched() + " watcher " + each.key() + " " + each.loudest() + " "
                         + plan.catalogue().entry(each.key()).summary());
     }

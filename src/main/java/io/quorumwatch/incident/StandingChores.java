@@ -23,6 +23,7 @@ final class StandingChores {
 
     private static final Set<String> CHORES = Set.of(
             Backup.CONDITION,
+            Backup.UNREADABLE,
             Condition.CERTIFICATE_EXPIRING.key(),
             "attestation-expiring",
             "token-expiring",

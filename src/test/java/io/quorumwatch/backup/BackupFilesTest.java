@@ -1,5 +1,9 @@
 package io.quorumwatch.backup;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -118,5 +122,72 @@ class BackupFilesTest {
 
         write("[kv]/03/02/kv.db", "data", 1);
         assertThat(problem("[kv]/*/*/kv.db")).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "backup.log.1, 900000", "backup.log.2.gz, 900000", "backup.log-20260301, 900000", "last-run.txt, 7", "manifest.json, 1500",
+        "tmp.Xk3hQ9aZ1b, 1999", "b.tar.gz, 161", "b.db, 900", "b.db.gz, 161"
+    })
+    void aLeftoverOfAFailedJobIsNoBackup(String name, int bytes) throws IOException {
+        write("a.db", "x".repeat(2000), 50);
+        write(name, "x".repeat(bytes), 2);
+
+        assertThat(problem("*")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kv-2026-02-28.db, kv-2026-03-02.db", "kv.db.1.gz, kv.db", "kv.Sat, kv.Mon", "kv.db.9f3a1c, kv.db.b27e40",
+        "kv.db-20260228, kv.db-20260302", "snapshot-1700000000, snapshot-1700086400", "etcd-3.5.1.snap, etcd-3.6.0.snap"
+    })
+    void aBackupThatIsNamedAndSizedLikeTheLastOneCounts(String earlier, String later) throws IOException {
+        write(earlier, "x".repeat(2000), 50);
+        write(later, "x".repeat(1200), 2);
+        write("manifest.json", "{}", 1);
+
+        assertThat(problem("*")).isNull();
+    }
+
+    @Test
+    void repeatedFailuresDoNotBecomeTheUsualSizeButMinSizeAcceptsThem() throws IOException {
+        write("0.db", "x".repeat(2000), 200);
+        for (int day = 1; day < 8; day++) {
+            write(day + ".db", "x".repeat(300), 170 - 24 * day);
+        }
+        assertThat(problem("*")).contains("7.db, has only 300 bytes, and earlier backups have 2000", "min-size");
+
+        minBytes = 200L;
+        assertThat(problem("*")).isNull();
+    }
+
+    @Test
+    void oneLargeBackupDoesNotRaiseTheUsualSize() throws IOException {
+        write("1.db", "x".repeat(2000), 50);
+        write("2.db", "x".repeat(90_000), 26);
+        write("3.db", "x".repeat(2000), 2);
+
+        assertThat(problem("*")).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"02/*.db", "*/kv.db", "02/kv.db"})
+    void anUnreadableFolderIsReportedAsThatAndNotAsAMissingBackup(String pattern) throws IOException {
+        write("01/kv.db", "data", 50);
+        write("02/kv.db", "data", 1);
+        Path folder = directory.resolve("02");
+        Files.setLastModifiedTime(folder, FileTime.from(NOW));
+        Files.setPosixFilePermissions(folder, Set.of());
+        try {
+            assumeFalse(Files.isReadable(folder), "root can read everything");
+            BackupFiles files = new BackupFiles(directory.resolve(pattern), Duration.ofHours(26), null);
+            FakeContext context = new FakeContext(NOW);
+
+            assertThat(files.holds(context).result()).isNull();
+            assertThat(files.isUnreadable(context).result()).isTrue();
+            assertThat(context.evidence()).containsEntry("path", folder);
+        } finally {
+            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        }
     }
 }
