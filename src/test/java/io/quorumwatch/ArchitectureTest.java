@@ -128,6 +128,7 @@ class ArchitectureTest {
                 "client",
                 "config",
                 "time");
+        onlyKnows("subscriber", "bus", "health", "state", "time");
         onlyKnows("face", "metrics", "web");
         onlyKnows("kubernetes", "client", "config", "health", "maintenance", "metrics", "source", "time", "web");
     }

@@ -62,6 +62,14 @@ public final class Addresses {
      */
     public static final String HEALTH_REQUEST = "quorumwatch.health.request";
 
+    /**
+     * A {@code request} whose body is a cluster's name returns its current state as a {@code JsonObject}: {@code watched}, {@code service},
+     * {@code status}, and if there are any, {@code reason} and the open {@code incident}. {@code ClusterSubscription} follows it for you.
+     *
+     * <p><b>Answered by</b> one agent on the bus. <b>Silence</b> or a failure means that the cluster's state is unknown.
+     */
+    public static final String CLUSTER_REQUEST = "quorumwatch.cluster.request";
+
     private Addresses() {}
 
     /** Like {@link #HEALTH_REQUEST}, for the agent that {@link Origin} names. */

@@ -74,6 +74,9 @@ final class SubscriberRelay extends VerticleBase {
                                 .consumer(Addresses.HEALTH_REQUEST, this::reply)
                                 .completion(),
                         vertx.eventBus()
+                                .consumer(Addresses.CLUSTER_REQUEST, request -> forward(request, Addresses.CLUSTER_REQUEST, request.body()))
+                                .completion(),
+                        vertx.eventBus()
                                 .consumer(Addresses.healthRequest(self), this::reply)
                                 .completion())
                 .onSuccess(registered -> {
@@ -91,8 +94,12 @@ final class SubscriberRelay extends VerticleBase {
     }
 
     private void reply(Message<Object> request) {
+        forward(request, Addresses.HEALTH_REQUEST, null);
+    }
+
+    private void forward(Message<Object> request, String address, @Nullable Object body) {
         DeliveryOptions local = new DeliveryOptions().setLocalOnly(true).setSendTimeout(Peer.TIMEOUT.toMillis());
-        OnContext.run(agent, () -> agent.owner().eventBus().request(Addresses.HEALTH_REQUEST, null, local))
+        OnContext.run(agent, () -> agent.owner().eventBus().request(address, body, local))
                 .onSuccess(response -> request.reply(response.body(), options()))
                 .onFailure(failure -> request.fail(503, "agent " + self + " has no health report"));
     }

@@ -1,0 +1,60 @@
+package io.quorumwatch.subscriber;
+
+import java.util.Map;
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.JsonForm;
+import io.vertx.core.json.JsonObject;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current state of one cluster.
+ *
+ * @param watched the cluster's name
+ * @param service whether clients can use it. Like a readiness probe, it stays {@code SERVING} through an ordinary election
+ * @param status the status of {@code /health/CLUSTER}; {@code NOT_READY} while no agent responds
+ * @param reason a key that says why the service is not {@code SERVING}, such as {@code no-leader} or {@link #NO_AGENT}; otherwise null
+ * @param incident its open incident, or null. While no agent responds, it is the last one known
+ */
+public record ClusterReport(
+        String watched, Impact.Service service, HealthStatus status, @Nullable String reason, @Nullable Incident incident) {
+
+    /** The reason while no agent responds. */
+    public static final String NO_AGENT = "no-agent";
+
+    /** The reason while the agent has no cluster of this name. */
+    public static final String NOT_WATCHED = "not-watched";
+
+    static ClusterReport unknown(String watched, String reason, @Nullable Incident incident) {
+        return new ClusterReport(watched, Impact.Service.UNKNOWN, HealthStatus.NOT_READY, reason, incident);
+    }
+
+    static ClusterReport fromJson(JsonObject json) {
+        JsonObject incident = json.getJsonObject("incident");
+        return new ClusterReport(
+                json.getString("watched"),
+                constant(Impact.Service.class, json.getString("service")),
+                constant(HealthStatus.class, json.getString("status")),
+                json.getString("reason"),
+                incident == null ? null : JsonForm.read(Incident.class, plain(incident)));
+    }
+
+    JsonObject toJson() {
+        JsonObject json = JsonObject.of("watched", watched, "service", service.word(), "status", status.word());
+        if (reason != null) {
+            json.put("reason", reason);
+        }
+        return incident == null ? json : json.put("incident", new JsonObject(JsonForm.of(incident)));
+    }
+
+    /** The bus copies a body into nested {@code JsonObject}s, and {@link JsonForm} reads maps and lists. */
+    private static Map<String, Object> plain(JsonObject json) {
+        return new JsonObject(json.toBuffer()).getMap();
+    }
+
+    private static <T extends Enum<T>> T constant(Class<T> type, String word) {
+        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
+    }
+}

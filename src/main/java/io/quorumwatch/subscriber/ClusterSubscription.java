@@ -1,0 +1,104 @@
+package io.quorumwatch.subscriber;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.BusCodec;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Context;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows one cluster on the event bus.
+ *
+ * <pre>{@code
+ * ClusterSubscription.open(vertx, "kv", report -> acceptWork = report.service() == Impact.Service.SERVING);
+ * }</pre>
+ *
+ * <p>The handler gets the current state first, and then each change. It may be opened before the agent is deployed, and outlives it: while
+ * no agent responds, the service is {@code UNKNOWN}. The handler runs on the caller's context, and undeploying the calling verticle ends the
+ * subscription.
+ */
+public final class ClusterSubscription {
+
+    /** Silence on the bus does not show that the agent is gone, and a message can be lost. */
+    private static final Duration HEARTBEAT = Duration.ofSeconds(2);
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final Context context;
+    private final EventBus bus;
+    private final String cluster;
+    private final Handler<ClusterReport> handler;
+    private final PollLoop heartbeat;
+    private List<MessageConsumer<Object>> consumers = List.of();
+    private @Nullable ClusterReport last;
+    private boolean requesting;
+    private boolean outdated;
+    private volatile boolean closed;
+
+    private ClusterSubscription(Vertx vertx, String cluster, Handler<ClusterReport> handler) {
+        this.cluster = cluster;
+        this.handler = handler;
+        context = vertx.getOrCreateContext();
+        bus = vertx.eventBus();
+        heartbeat = new PollLoop(Timers.of(vertx), new SystemClock(), HEARTBEAT, this::refresh);
+    }
+
+    /** Starts to follow the cluster of this name. */
+    public static ClusterSubscription open(Vertx vertx, String cluster, Handler<ClusterReport> handler) {
+        ClusterSubscription subscription = new ClusterSubscription(vertx, cluster, handler);
+        subscription.context.runOnContext(now -> subscription.start());
+        return subscription;
+    }
+
+    /** Ends the subscription. May be called from any thread. */
+    public void close() {
+        closed = true;
+        context.runOnContext(now -> {
+            heartbeat.stop();
+            consumers.forEach(consumer -> {
+                var unused = consumer.unregister();
+            });
+        });
+    }
+
+    private void start() {
+        BusCodec.registerAll(bus);
+        consumers = List.of(
+                bus.consumer(Addresses.HEALTH, changed -> refresh()), bus.consumer(Addresses.INCIDENT, changed -> refresh()));
+        heartbeat.startNow(HEARTBEAT, Duration.ofMillis(1));
+    }
+
+    /** One request at a time keeps the reports in order. */
+    private void refresh() {
+        outdated = requesting;
+        if (requesting || closed) {
+            return;
+        }
+        requesting = true;
+        bus.<JsonObject>request(Addresses.CLUSTER_REQUEST, cluster, new DeliveryOptions().setSendTimeout(TIMEOUT.toMillis()))
+                .map(reply -> ClusterReport.fromJson(reply.body()))
+                .otherwise(failure -> ClusterReport.unknown(cluster, ClusterReport.NO_AGENT, last == null ? null : last.incident()))
+                .onSuccess(this::accept);
+    }
+
+    private void accept(ClusterReport report) {
+        requesting = false;
+        if (outdated) {
+            refresh();
+        }
+        if (!closed && !report.equals(last)) {
+            last = report;
+            handler.handle(report);
+        }
+    }
+}
