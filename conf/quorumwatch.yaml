@@ -28,6 +28,10 @@ http:
   # Requires a restart. There is no authentication unless web-config-file enables it.
   #listen: 127.0.0.1:9745
 
+  # A second address for probes. It serves only the status of /health and its subroutes, /livez and /readyz, without TLS or a password.
+  # Requires a restart.
+  # e.g. health-listen: 0.0.0.0:9747
+
   # TLS and basic authentication, in the format of the Prometheus exporter toolkit.
   # e.g. web-config-file: web.yaml
 

@@ -88,6 +88,11 @@ persistence:
   # Default: the cluster's default class.
   storageClass: ""
 
+# Moves the agent's probes to a port that needs no password, and stays out of the Service. The chart then sets http.health-listen.
+healthPort:
+  enabled: false
+  port: 9747
+
 service:
   type: ClusterIP
   port: 9745

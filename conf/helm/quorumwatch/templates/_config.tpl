@@ -15,6 +15,9 @@
 {{- $agent := omit ($config.agent | default dict) "journal_directory" -}}
 {{- $_ := set $config "agent" (set $agent "journal-directory" "/var/lib/quorumwatch/journal") -}}
 {{- $_ = set $config "http" (set ($config.http | default dict) "listen" "0.0.0.0:9745") -}}
+{{- with include "quorumwatch.healthPort" . -}}
+  {{- $_ = set $config "http" (set (omit $config.http "health_listen") "health-listen" (printf "0.0.0.0:%s" .)) -}}
+{{- end -}}
 {{- if not (or (get $config.http "external-url") (get $config.http "external_url")) -}}
   {{- $ingress := printf "%s://%s" (empty .Values.ingress.tlsSecret | ternary "http" "https") .Values.ingress.host -}}
   {{- /* A pod's host name resolves nowhere, so without an Ingress, links use the port-forward address. */ -}}

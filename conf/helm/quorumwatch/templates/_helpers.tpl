@@ -23,9 +23,23 @@ labels:
   {{- include "quorumwatch.labels" . | nindent 2 }}
 {{- end }}
 
+{{/* Empty while the port is off. An upgrade with --reuse-values lacks the defaults. */}}
+{{- define "quorumwatch.healthPort" -}}
+{{- $values := .Values.healthPort | default dict -}}
+{{- if $values.enabled -}}
+  {{- $port := $values.port | default 9747 | int -}}
+  {{- if has $port (list 9745 5701 5801 (include "quorumwatch.guardPort" . | int)) -}}
+    {{- fail (printf "healthPort.port must not be %d, which the agent uses for something else" $port) -}}
+  {{- end -}}
+  {{- $port -}}
+{{- end -}}
+{{- end }}
+
 {{/* A web configuration can require credentials that the kubelet does not have. */}}
 {{- define "quorumwatch.probe" -}}
-{{- if or (get .http "web-config-file") (get .http "web_config_file") -}}
+{{- if .healthPort -}}
+httpGet: {path: {{ .path }}, port: health}
+{{- else if or (get .http "web-config-file") (get .http "web_config_file") -}}
 tcpSocket: {port: http}
 {{- else -}}
 httpGet: {path: {{ .path }}, port: http}

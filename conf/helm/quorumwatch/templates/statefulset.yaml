@@ -89,6 +89,10 @@ spec:
           {{- end }}
           ports:
             - {name: http, containerPort: 9745}
+            {{- $healthPort := include "quorumwatch.healthPort" . }}
+            {{- if $healthPort }}
+            - {name: health, containerPort: {{ $healthPort }}}
+            {{- end }}
             {{- if .Values.guard.enabled }}
             - {name: guard, containerPort: {{ include "quorumwatch.guardPort" . }}}
             {{- end }}
@@ -98,14 +102,14 @@ spec:
             {{- end }}
           # Never probe /health: it fails when a watched cluster does, which is when the agent is needed.
           startupProbe:
-            {{- include "quorumwatch.probe" (dict "http" $config.http "path" "/livez") | nindent 12 }}
+            {{- include "quorumwatch.probe" (dict "http" $config.http "healthPort" $healthPort "path" "/livez") | nindent 12 }}
             periodSeconds: 5
             failureThreshold: 60
           livenessProbe:
-            {{- include "quorumwatch.probe" (dict "http" $config.http "path" "/livez") | nindent 12 }}
+            {{- include "quorumwatch.probe" (dict "http" $config.http "healthPort" $healthPort "path" "/livez") | nindent 12 }}
             failureThreshold: 6
           readinessProbe:
-            {{- include "quorumwatch.probe" (dict "http" $config.http "path" "/readyz") | nindent 12 }}
+            {{- include "quorumwatch.probe" (dict "http" $config.http "healthPort" $healthPort "path" "/readyz") | nindent 12 }}
           volumeMounts:
             - {name: config, mountPath: /etc/quorumwatch/config, readOnly: true}
             - {name: journal, mountPath: /var/lib/quorumwatch}

@@ -163,6 +163,11 @@ public final class Agent extends VerticleBase {
         return deployed().listen();
     }
 
+    /** Like {@link #listen}, for the port of {@code http.health-listen}. */
+    public String healthListen() {
+        return deployed().healthListen();
+    }
+
     /** Like {@link #reload(AgentConfig, WebConfig)}, and keeps the current users and certificate. */
     public Future<Void> reload(AgentConfig next) {
         return deployed().reload(next, null);

@@ -106,6 +106,9 @@ public record AgentConfig(
                 || http.enabled() != next.http.enabled()) {
             keys.add("http.listen");
         }
+        if (!Objects.equals(http.healthListen(), next.http.healthListen())) {
+            keys.add("http.health-listen");
+        }
         if (!Objects.equals(FleetConfig.fixed(fleet), FleetConfig.fixed(next.fleet))) {
             keys.add("fleet");
         }
@@ -142,6 +145,7 @@ public record AgentConfig(
      * @param enabled false if the agent starts no HTTP server
      * @param externalUrl the base URL of links to the agent, without a trailing slash
      * @param writeTokenFile the file with the bearer token for API writes; null if writes are disabled
+     * @param healthListen the address of the port for probes; null if it is off
      */
     public record HttpSettings(
             String host,
@@ -149,10 +153,16 @@ public record AgentConfig(
             @Nullable Path webConfigFile,
             boolean enabled,
             @Nullable URI externalUrl,
-            @Nullable Path writeTokenFile) {
+            @Nullable Path writeTokenFile,
+            @Nullable ListenAddress healthListen) {
 
         /** No HTTP server ({@code listen: none}). */
         public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false);
+
+        /** Creates settings without a port for probes. */
+        public HttpSettings(String host, int port, @Nullable Path webConfigFile, boolean enabled, @Nullable URI externalUrl, @Nullable Path writeTokenFile) {
+            this(host, port, webConfigFile, enabled, externalUrl, writeTokenFile, null);
+        }
 
         /** Creates the settings of an enabled server. */
         public HttpSettings(String host, int port, @Nullable Path webConfigFile) {
@@ -166,15 +176,20 @@ public record AgentConfig(
 
         /** Returns the settings of an enabled server on another address. */
         public HttpSettings withListen(String newHost, int newPort) {
-            return new HttpSettings(newHost, newPort, webConfigFile, true, externalUrl, writeTokenFile);
+            return new HttpSettings(newHost, newPort, webConfigFile, true, externalUrl, writeTokenFile, healthListen);
         }
 
         public HttpSettings withExternalUrl(@Nullable URI url) {
-            return new HttpSettings(host, port, webConfigFile, enabled, url, writeTokenFile);
+            return new HttpSettings(host, port, webConfigFile, enabled, url, writeTokenFile, healthListen);
         }
 
         public HttpSettings withWriteTokenFile(@Nullable Path file) {
-            return new HttpSettings(host, port, webConfigFile, enabled, externalUrl, file);
+            return new HttpSettings(host, port, webConfigFile, enabled, externalUrl, file, healthListen);
+        }
+
+        /** Whether the port for probes is this one. Vert.x would not fail, but distribute its connections over both servers. */
+        public boolean hasHealthPort(int other) {
+            return healthListen != null && other != 0 && healthListen.port() == other;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import java.util.Objects;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
@@ -27,7 +28,9 @@ final class AgentReader {
         ClusterOptions defaults =
                 ClusterOptions.DEFAULTS.withNotReadyOnPage(agentSection.flag("not-ready-on-page", false));
         AgentSettings agent = agent(agentSection);
-        HttpSettings http = http(root.section("http"));
+        Section httpSection = root.section("http");
+        Setting healthListen = httpSection.find("health-listen");
+        HttpSettings http = http(httpSection, healthListen);
         NotifySettings notification = NotifyReader.read(root.section("notify"), files);
         List<ClusterConfig> clusters = new ClusterReader(vocabulary, files, defaults).readAll(root);
         List<Maintenance> maintenance = MaintenanceReader.readAll(root.items("maintenance"));
@@ -35,6 +38,11 @@ final class AgentReader {
                 root.find("fleet"), files, agent.id(), agentSection.keys().contains("id"));
         GuardConfig guard =
                 KubernetesReader.guard(root.find("guard"), files, clusters, agent.journalDirectory() != null);
+        if (healthListen != null
+                && ((http.enabled() && http.hasHealthPort(http.port()))
+                        || (guard != null && http.hasHealthPort(guard.listen().port())))) {
+            healthListen.refuse("a port that neither http.listen nor guard.listen has");
+        }
         root.close();
         return new AgentConfig(agent, http, notification, clusters, maintenance, fleet, guard);
     }
@@ -67,23 +75,27 @@ final class AgentReader {
         }
     }
 
-    private HttpSettings http(Section section) {
+    private HttpSettings http(Section section, @Nullable Setting healthListen) {
         Setting listen = section.find("listen");
         Path webConfig = files.possiblyEmpty(section.find("web-config-file"));
         URI externalUrl = HttpAddress.readBase(section.find("external-url"));
         Path writeToken = files.secret(section.find("write-token-file"));
         section.close();
         boolean enabled = listen == null || !listen.characters().equals("none");
-        ListenAddress address = listen == null || !enabled ? USUAL_LISTEN : listen(listen);
-        return new HttpSettings(address.host(), address.port(), webConfig, enabled, externalUrl, writeToken);
+        ListenAddress address = Objects.requireNonNullElse(listen(listen), USUAL_LISTEN);
+        return new HttpSettings(address.host(), address.port(), webConfig, enabled, externalUrl, writeToken, listen(healthListen));
     }
 
-    private static ListenAddress listen(Setting setting) {
+    /** Returns null if the setting is absent, invalid or {@code none}. */
+    private static @Nullable ListenAddress listen(@Nullable Setting setting) {
+        if (setting == null || setting.characters().equals("none")) {
+            return null;
+        }
         String text = setting.text(ListenAddress.ALLOWED);
         ListenAddress address = text == null ? null : ListenAddress.parse(text);
         if (text != null && address == null) {
             setting.refuse(OneLine.quoted(text), ListenAddress.ALLOWED, ListenAddress.nearest(text));
         }
-        return address == null ? USUAL_LISTEN : address;
+        return address;
     }
 }

@@ -54,7 +54,7 @@ final class MemberHealthRoute implements RouteSet {
         return Answer.json(getsTraffic(readiness, request) ? 200 : 503, json, Answer.pretty(request));
     }
 
-    private static boolean getsTraffic(Map<String, Object> readiness, RoutingContext request) {
+    static boolean getsTraffic(Map<String, Object> readiness, RoutingContext request) {
         Object state = readiness.get("state");
         if (ProbeQuery.has(request, DROP_DEGRADED)) {
             state = readiness.getOrDefault(MemberReadiness.DEGRADED, state);

@@ -27,12 +27,6 @@ final class ProbeRoutes implements RouteSet {
         RouteSet.read(
                 router,
                 "/readyz",
-                request -> ProbeQuery.send(readiness().answer(shuttingDown, Answer.pretty(request)), request));
-    }
-
-    private Readiness readiness() {
-        Readiness local = Readiness.of(sources.clusters());
-        FleetSources fleet = sources.fleet();
-        return fleet == null ? local : local.inFleet(fleet.view().get());
+                request -> ProbeQuery.send(Readiness.of(sources).answer(shuttingDown, Answer.pretty(request)), request));
     }
 }

@@ -18,6 +18,12 @@ import java.util.TreeMap;
  */
 record Readiness(List<String> missing, List<String> givenUp) {
 
+    static Readiness of(WebSources sources) {
+        Readiness local = of(sources.clusters());
+        FleetSources fleet = sources.fleet();
+        return fleet == null ? local : local.inFleet(fleet.view().get());
+    }
+
     static Readiness of(ClusterSnapshots snapshots) {
         List<String> missing = new ArrayList<>();
         List<String> givenUp = new ArrayList<>();

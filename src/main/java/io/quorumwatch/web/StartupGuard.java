@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.HealthSnapshot;
 import io.vertx.core.http.HttpMethod;
@@ -21,13 +22,16 @@ record StartupGuard(HealthSnapshot health, HealthPages responses) implements Rou
 
     private void handle(RoutingContext request) {
         HttpMethod method = request.request().method();
-        boolean starting = health.report().components().keySet().stream().allMatch(name -> name.startsWith(AGENT));
-        if (starting
+        if (isStarting(health.report())
                 && (method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD))
                 && !(request.normalizedPath() + "/").startsWith("/health/" + AGENT)) {
             Answer.whenThere(responses.aggregate(Answer.pretty(request)), request);
         } else {
             request.next();
         }
+    }
+
+    static boolean isStarting(HealthReport report) {
+        return report.components().keySet().stream().allMatch(name -> name.startsWith(AGENT));
     }
 }

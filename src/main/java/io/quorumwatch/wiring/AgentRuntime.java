@@ -1,5 +1,7 @@
 package io.quorumwatch.wiring;
 
+import io.quorumwatch.subscriber.ClusterEndpoint;
+import io.quorumwatch.web.HealthPort;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.backup.BackupTracker;
 import io.quorumwatch.backup.BackupWatchers;
@@ -187,6 +189,7 @@ public final class AgentRuntime {
         BusCodec.registerAll(vertx().eventBus());
         registered.onChange(this::watchersChanged);
         started = parts.start(atStart.http().enabled() ? face : http.hosted())
+                .compose(done -> parts.startTogether(http.healthPort()))
                 .compose(done -> parts.start(backupTracker))
                 .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
                 .compose(done -> parts.startInOrder(outputs.verticles()))
@@ -204,6 +207,7 @@ public final class AgentRuntime {
                         new WatcherScheduler(registered, outputs.clusterSnapshots(), outputs.barrier(), clock)))
                 .compose(done -> parts.startTogether(http.services()))
                 .compose(done -> fleet == null ? Future.succeededFuture() : fleet.start(owner, parts))
+                .compose(done -> parts.start(new ClusterEndpoint(this::health, this::openIncidents)))
                 .compose(done -> parts.startTogether(http.guard()))
                 .compose(done -> ifServing(face::prepare))
                 .onSuccess(done -> parts.detachFrom(owner))
@@ -253,6 +257,10 @@ public final class AgentRuntime {
             return "none";
         }
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + face.actualPort();
+    }
+
+    public String healthListen() {
+        return http.healthPort().stream().map(port -> port.actualAddress().toString()).findAny().orElse("none");
     }
 
     public HealthReport health() {
@@ -369,9 +377,10 @@ public final class AgentRuntime {
     private Future<Void> stopInOrder() {
         stopping = true;
         logger.atInfo().log("agent_stopping");
+        http.healthPort().forEach(HealthPort::beginShutdown);
         return face.beginShutdown()
                 .compose(announced -> Future.join(
-                        ifServing(this::grace), fleet == null ? Future.succeededFuture() : fleet.handOver()))
+                        grace(), fleet == null ? Future.succeededFuture() : fleet.handOver()))
                 .transform(handedOver -> parts.stop())
                 .eventually(() -> started)
                 .andThen(done -> {
@@ -393,6 +402,7 @@ public final class AgentRuntime {
     }
 
     private Future<Void> grace() {
-        return Alarm.after(Timers.of(vertx()), clock, GRACE);
+        boolean isProbed = atStart.http().enabled() || !http.healthPort().isEmpty();
+        return isProbed ? Alarm.after(Timers.of(vertx()), clock, GRACE) : Future.succeededFuture();
     }
 }

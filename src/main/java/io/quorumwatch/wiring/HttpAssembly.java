@@ -1,5 +1,7 @@
 package io.quorumwatch.wiring;
 
+import io.quorumwatch.config.ListenAddress;
+import io.quorumwatch.web.HealthPort;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.custom.WatcherRegistry;
@@ -35,6 +37,7 @@ final class HttpAssembly {
 
     private final WebFace face;
     private final HostedApi hosted;
+    private final @Nullable HealthPort healthPort;
     private final AlertLinks links;
     private final @Nullable GuardServer guard;
     private final List<Deployable> services = new ArrayList<>();
@@ -93,6 +96,8 @@ final class HttpAssembly {
         if (guard != null) {
             outputs.metrics().include(decisions);
         }
+        ListenAddress probes = config.http().healthListen();
+        healthPort = probes == null ? null : new HealthPort(probes, served, clock);
         hosted = new HostedApi(served, clock);
         face = new WebFace(
                 new WebSettings(config.http().host(), config.http().port(), web, WebLimits.DEFAULT), served, clock);
@@ -106,6 +111,11 @@ final class HttpAssembly {
 
     WebFace face() {
         return face;
+    }
+
+    /** The port for probes, if it is on. */
+    List<HealthPort> healthPort() {
+        return Stream.ofNullable(healthPort).toList();
     }
 
     /** The verticles that also run without an HTTP server, because other agents may serve this one's clusters. */

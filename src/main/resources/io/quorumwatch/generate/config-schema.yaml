@@ -43,6 +43,7 @@ agent:
 http:
   keys:
     listen: {is: text, description: "HOST:PORT, [IPV6]:PORT, :PORT or none. Default: 127.0.0.1:9745."}
+    health-listen: {is: text, description: "A second address for probes, with only the status of /health, /livez and /readyz and no authentication. Default: none."}
     web-config-file: {is: text, description: "File with TLS and authentication settings, in the format of the Prometheus exporter toolkit."}
     external-url: {is: text, description: "Base of the links in notifications. Default: the listen address."}
     write-token-file: {is: text, description: "File with the token that allows maintenance windows and restart reservations through the API."}
@@ -127,7 +128,7 @@ backup:
   keys:
     max-age: {is: duration, description: "The age from which the latest backup is overdue, such as 26h."}
     files: {is: text, description: "The backup files, such as /backup/*.db or /backup/*/kv.db. Without it, the backup job reports over HTTP."}
-    min-size: {is: text, description: "A smaller file is a failed backup, such as 5MB. Default: 1B, and 128B for a compressed file."}
+    min-size: {is: text, description: "A smaller file is a failed backup, such as 5MB. Default: half the size of the earlier backups."}
     severity: {one-of: [warning, page, critical], description: "The severity of backup-overdue. Default: warning."}
 
 write-check:

@@ -25,6 +25,9 @@ public final class ListenOption {
             throw CommandFailure.usage("--listen: found '" + listen + "'; expected " + ListenAddress.ALLOWED
                     + ", such as 127.0.0.1:9745 or [::1]:0");
         }
+        if (config.http().hasHealthPort(address.port())) {
+            throw CommandFailure.usage("--listen: http.health-listen already has the port " + address.port());
+        }
         return config.withHttp(config.http().withListen(address.host(), address.port()));
     }
 }

@@ -76,6 +76,22 @@ class HelmChartIT {
     }
 
     @Test
+    void theHealthPortTakesTheProbesDespiteAPasswordAndIsInNoService() throws Exception {
+        String manifests = tools.template("fleet", "--set=healthPort.enabled=true");
+        JsonNode container = container(manifests);
+
+        assertThat(load(manifests).http().healthListen()).hasToString("0.0.0.0:9747");
+        assertThat(named(container.path("ports"), "health").path("containerPort").asInt()).isEqualTo(9747);
+        assertThat(container.findValues("httpGet"))
+                .map(probe -> probe.path("port").asText())
+                .containsExactly("health", "health", "health");
+        assertThat(KubeTools.parse(manifests))
+                .filteredOn(object -> object.path("kind").asText().equals("Service"))
+                .isNotEmpty()
+                .allSatisfy(service -> assertThat(service.toString()).doesNotContain("9747", "health"));
+    }
+
+    @Test
     void aFleetFindsItsPeersAndSecrets() throws Exception {
         String manifests = tools.template("fleet");
         FleetConfig fleet = Objects.requireNonNull(load(manifests).fleet());
