@@ -26,14 +26,21 @@ class ClusterSubscriptionVertxTest {
 
     @Test
     void everyRequestOfTheManualIsAnswered(Vertx vertx) throws Exception {
-        var unused = vertx.deployVerticle(new Agent(new EmbeddingHost(vertx).options("kv").setId("a"))).await();
+        var unused = vertx.deployVerticle(
+                        new Agent(new EmbeddingHost(vertx).options("kv").setId("a")))
+                .await();
         EventBus bus = vertx.eventBus();
 
         assertThat(List.of(Addresses.HEALTH_REQUEST, Addresses.healthRequest("a")))
-                .allSatisfy(address -> assertThat(bus.request(address, null).await().body()).isInstanceOf(HealthReport.class));
-        await(() -> assertThat(bus.<JsonObject>request(Addresses.CLUSTER_REQUEST, "kv").await().body().getString("service"))
+                .allSatisfy(address ->
+                        assertThat(bus.request(address, null).await().body()).isInstanceOf(HealthReport.class));
+        await(() -> assertThat(bus.<JsonObject>request(Addresses.CLUSTER_REQUEST, "kv")
+                        .await()
+                        .body()
+                        .getString("service"))
                 .isEqualTo("serving"));
-        assertThatThrownBy(bus.request(Addresses.CLUSTER_REQUEST, null)::await).hasMessageContaining("name of a cluster");
+        assertThatThrownBy(bus.request(Addresses.CLUSTER_REQUEST, null)::await)
+                .hasMessageContaining("name of a cluster");
     }
 
     @Test
@@ -58,6 +65,9 @@ class ClusterSubscriptionVertxTest {
     }
 
     private static void awaitLast(List<ClusterReport> reports, Service service, String reason) {
-        await(() -> assertThat(reports).last().extracting(ClusterReport::service, ClusterReport::reason).containsExactly(service, reason));
+        await(() -> assertThat(reports)
+                .last()
+                .extracting(ClusterReport::service, ClusterReport::reason)
+                .containsExactly(service, reason));
     }
 }

@@ -41,8 +41,13 @@ class HealthPortVertxTest {
     void servesOnlyStatusesAndNeedsNoPassword(Vertx vertx, @TempDir Path directory) throws Exception {
         String hash = BCrypt.withDefaults().hashToString(4, "test".toCharArray());
         Path web = Files.writeString(directory.resolve("web.yaml"), "basic_auth_users: {user: '" + hash + "'}");
-        JsonObject unseen = JsonObject.of("name", "m1", "metrics", host.cluster("kv").getJsonArray("members").getJsonObject(0).getString("metrics"));
-        Agent agent = new Agent(options(JsonObject.of("listen", "127.0.0.1:0", "health-listen", "127.0.0.1:0", "web-config-file", web.toString()))
+        JsonObject unseen = JsonObject.of(
+                "name",
+                "m1",
+                "metrics",
+                host.cluster("kv").getJsonArray("members").getJsonObject(0).getString("metrics"));
+        Agent agent = new Agent(options(JsonObject.of(
+                        "listen", "127.0.0.1:0", "health-listen", "127.0.0.1:0", "web-config-file", web.toString()))
                 .addCluster(JsonObject.of("name", "other", "profile", "zksync", "members", JsonArray.of(unseen))));
         var unused = vertx.deployVerticle(agent).await();
         String probes = agent.healthListen();
@@ -55,7 +60,13 @@ class HealthPortVertxTest {
         assertThat(get(probes, "/livez")).isEqualTo("200 {\"status\":\"alive\"}");
         assertThat(List.of("/health", "/health/other", "/health/other/members/m1"))
                 .allSatisfy(path -> assertThat(get(probes, path)).isEqualTo("503 {\"status\":\"not_ready\"}"));
-        assertThat(List.of("/", "/metrics", "/api/v1/clusters", "/health/../metrics", "/health/typo", "/health/kv/members/typo"))
+        assertThat(List.of(
+                        "/",
+                        "/metrics",
+                        "/api/v1/clusters",
+                        "/health/../metrics",
+                        "/health/typo",
+                        "/health/kv/members/typo"))
                 .allSatisfy(path -> assertThat(get(probes, path)).isEqualTo("404 {\"status\":\"not_found\"}"));
     }
 

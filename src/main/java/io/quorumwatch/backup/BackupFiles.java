@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,9 @@ record BackupFiles(Path pattern, Duration maxAge, @Nullable Long minBytes) imple
         FileSearch search = FileSearch.run(pattern, cluster.now());
         String problem = problem(search, cluster);
         // The missing backup may be in the folder that cannot be read.
-        return problem != null && search.unreadable() != null ? Future.succeededFuture() : BackupWatchers.answer(problem, cluster);
+        return problem != null && search.unreadable() != null
+                ? Future.succeededFuture()
+                : BackupWatchers.answer(problem, cluster);
     }
 
     /** The watcher that holds if there is no proof of a backup because a folder cannot be read. */

@@ -3,7 +3,6 @@ package io.quorumwatch.backup;
 import io.quorumwatch.backup.FileSearch.Match;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -48,7 +47,8 @@ final class BackupSeries {
         List<Match> oldestFirst = files.stream().sorted(Match.OLDEST_FIRST).toList();
         newestFile = oldestFirst.get(oldestFirst.size() - 1);
         type = oldestFirst.stream()
-                .collect(Collectors.groupingBy(BackupSeries::typeOf, TreeMap::new, Collectors.summingLong(Match::bytes)))
+                .collect(
+                        Collectors.groupingBy(BackupSeries::typeOf, TreeMap::new, Collectors.summingLong(Match::bytes)))
                 .entrySet()
                 .stream()
                 .max(Map.Entry.comparingByValue())
@@ -110,7 +110,9 @@ final class BackupSeries {
 
     /** For example, "db" for kv-1.db, kv.db.2 and kv.db.gz; empty for a name without one. */
     private static String typeOf(Match file) {
-        return Stream.of(String.valueOf(file.file().getFileName()).toLowerCase(Locale.ROOT).split("\\.", -1))
+        return Stream.of(String.valueOf(file.file().getFileName())
+                        .toLowerCase(Locale.ROOT)
+                        .split("\\.", -1))
                 .skip(1)
                 .map(part -> part.replaceFirst("[-_].*", ""))
                 .filter(TYPE.asMatchPredicate())

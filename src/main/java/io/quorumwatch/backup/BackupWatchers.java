@@ -1,6 +1,5 @@
 package io.quorumwatch.backup;
 
-import java.util.stream.Stream;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.config.AgentConfig;
@@ -20,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the backup conditions registered for each cluster that has the setting {@code backup}. Not thread-safe. */
@@ -45,7 +45,9 @@ public final class BackupWatchers {
         Backup backup = cluster.options().backup();
         return backup == null
                 ? List.of()
-                : Stream.concat(Stream.of(overdue(backup)), Stream.ofNullable(backup.files()).map(files -> unreadable(backup)))
+                : Stream.concat(
+                                Stream.of(overdue(backup)),
+                                Stream.ofNullable(backup.files()).map(files -> unreadable(backup)))
                         .map(options -> Declaration.of(options).entry())
                         .toList();
     }

@@ -1,9 +1,5 @@
 package io.quorumwatch.backup;
 
-import java.util.Collection;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.Comparator;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -13,8 +9,11 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Objects;
-import java.util.function.Consumer;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ final class FileSearch {
     /** Hidden and unfinished files, locks, logs (also rotated ones) and checksums. A job that fails leaves these too. */
     private static final Pattern BY_PRODUCT = Pattern.compile(
             "(?is)\\..*|.*~|(.*\\.)?(part|partial|filepart|tmp|temp|incomplete|inprogress|failed|lock|lck|pid|log|err|(md5|sha\\d+)(sums?)?)"
-            + "|.*\\.(log|err)([.-]\\d[\\d-]*)?(\\.(gz|bz2|xz|zst))?");
+                    + "|.*\\.(log|err)([.-]\\d[\\d-]*)?(\\.(gz|bz2|xz|zst))?");
 
     /** Only the newest files are kept. */
     private static final int MAX_MATCHES = 10_000;
@@ -35,8 +34,9 @@ final class FileSearch {
     record Match(Path file, Instant modified, long bytes) {
 
         /** Of files with one time, the larger counts as the older, so that the smaller is compared with it. */
-        static final Comparator<Match> OLDEST_FIRST =
-                Comparator.comparing(Match::modified).thenComparingLong(match -> -match.bytes()).thenComparing(Match::file);
+        static final Comparator<Match> OLDEST_FIRST = Comparator.comparing(Match::modified)
+                .thenComparingLong(match -> -match.bytes())
+                .thenComparing(Match::file);
     }
 
     private final Path pattern;

@@ -160,7 +160,13 @@ public record AgentConfig(
         public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false);
 
         /** Creates settings without a port for probes. */
-        public HttpSettings(String host, int port, @Nullable Path webConfigFile, boolean enabled, @Nullable URI externalUrl, @Nullable Path writeTokenFile) {
+        public HttpSettings(
+                String host,
+                int port,
+                @Nullable Path webConfigFile,
+                boolean enabled,
+                @Nullable URI externalUrl,
+                @Nullable Path writeTokenFile) {
             this(host, port, webConfigFile, enabled, externalUrl, writeTokenFile, null);
         }
 

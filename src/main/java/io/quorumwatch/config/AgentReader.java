@@ -1,6 +1,5 @@
 package io.quorumwatch.config;
 
-import java.util.Objects;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
@@ -8,6 +7,7 @@ import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the whole file: the agent itself, how it serves, whom it tells, the clusters, and the work on them. */
@@ -83,7 +83,8 @@ final class AgentReader {
         section.close();
         boolean enabled = listen == null || !listen.characters().equals("none");
         ListenAddress address = Objects.requireNonNullElse(listen(listen), USUAL_LISTEN);
-        return new HttpSettings(address.host(), address.port(), webConfig, enabled, externalUrl, writeToken, listen(healthListen));
+        return new HttpSettings(
+                address.host(), address.port(), webConfig, enabled, externalUrl, writeToken, listen(healthListen));
     }
 
     /** Returns null if the setting is absent, invalid or {@code none}. */

@@ -52,18 +52,24 @@ public final class ClusterEndpoint extends VerticleBase {
         if (components.isEmpty()) {
             return ClusterReport.unknown(cluster, ClusterReport.NOT_WATCHED, incident);
         }
-        HealthStatus status = Aggregate.of(components, health.generatedAt(), Map.of()).status();
+        HealthStatus status =
+                Aggregate.of(components, health.generatedAt(), Map.of()).status();
         // The status of a cluster that is not critical is capped, so its components decide.
         ComponentHealth failing = service != null && !service.status().healthy()
                 ? service
-                : components.values().stream().filter(each -> !each.status().healthy()).findFirst().orElse(null);
-        Impact.Service state = failing == null ? Impact.Service.SERVING : whileFailing(failing, failing.equals(service), incident);
+                : components.values().stream()
+                        .filter(each -> !each.status().healthy())
+                        .findFirst()
+                        .orElse(null);
+        Impact.Service state =
+                failing == null ? Impact.Service.SERVING : whileFailing(failing, failing.equals(service), incident);
         String reason = failing == null || state == Impact.Service.SERVING ? null : failing.reason();
         return new ClusterReport(cluster, state, status, reason, incident);
     }
 
     /** A component that is not ready may only be blind, or count a page as an outage. The incident's impact tells those apart. */
-    private static Impact.Service whileFailing(ComponentHealth failing, boolean isService, @Nullable Incident incident) {
+    private static Impact.Service whileFailing(
+            ComponentHealth failing, boolean isService, @Nullable Incident incident) {
         if (isService && Service.isFailure(failing.reason())) {
             return Impact.Service.NOT_SERVING;
         }

@@ -1,12 +1,12 @@
 package io.quorumwatch.subscriber;
 
-import java.util.Map;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param incident its open incident, or null. While no agent responds, it is the last one known
  */
 public record ClusterReport(
-        String watched, Impact.Service service, HealthStatus status, @Nullable String reason, @Nullable Incident incident) {
+        String watched,
+        Impact.Service service,
+        HealthStatus status,
+        @Nullable String reason,
+        @Nullable Incident incident) {
 
     /** The reason while no agent responds. */
     public static final String NO_AGENT = "no-agent";

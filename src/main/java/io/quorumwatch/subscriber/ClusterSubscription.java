@@ -1,5 +1,7 @@
 package io.quorumwatch.subscriber;
 
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.time.PollLoop;
@@ -54,6 +56,7 @@ public final class ClusterSubscription {
     }
 
     /** Starts to follow the cluster of this name. */
+    @CanIgnoreReturnValue
     public static ClusterSubscription open(Vertx vertx, String cluster, Handler<ClusterReport> handler) {
         ClusterSubscription subscription = new ClusterSubscription(vertx, cluster, handler);
         subscription.context.runOnContext(now -> subscription.start());
@@ -74,7 +77,8 @@ public final class ClusterSubscription {
     private void start() {
         BusCodec.registerAll(bus);
         consumers = List.of(
-                bus.consumer(Addresses.HEALTH, changed -> refresh()), bus.consumer(Addresses.INCIDENT, changed -> refresh()));
+                bus.consumer(Addresses.HEALTH, changed -> refresh()),
+                bus.consumer(Addresses.INCIDENT, changed -> refresh()));
         heartbeat.startNow(HEARTBEAT, Duration.ofMillis(1));
     }
 
@@ -85,9 +89,11 @@ public final class ClusterSubscription {
             return;
         }
         requesting = true;
-        bus.<JsonObject>request(Addresses.CLUSTER_REQUEST, cluster, new DeliveryOptions().setSendTimeout(TIMEOUT.toMillis()))
+        var unused = bus.<JsonObject>request(
+                        Addresses.CLUSTER_REQUEST, cluster, new DeliveryOptions().setSendTimeout(TIMEOUT.toMillis()))
                 .map(reply -> ClusterReport.fromJson(reply.body()))
-                .otherwise(failure -> ClusterReport.unknown(cluster, ClusterReport.NO_AGENT, last == null ? null : last.incident()))
+                .otherwise(failure ->
+                        ClusterReport.unknown(cluster, ClusterReport.NO_AGENT, last == null ? null : last.incident()))
                 .onSuccess(this::accept);
     }
 
@@ -101,4 +107,8 @@ public final class ClusterSubscription {
             handler.handle(report);
         }
     }
+
+    /** Error Prone knows it by its name. */
+    @Target(ElementType.METHOD)
+    private @interface CanIgnoreReturnValue {}
 }

@@ -1,11 +1,8 @@
 package io.quorumwatch.web;
 
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
-import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.health.Aggregate;
@@ -13,15 +10,14 @@ import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The port for probes. Its routes return the same status codes as on the main port. It has no authentication, so each body is only
@@ -53,7 +49,8 @@ public final class HealthPort extends VerticleBase {
         Router router = router();
         // The main port's check of the report's age stops with that port's event loop.
         new ReportPulse(Timers.of(vertx), clock, sources.health()).start();
-        return vertx.createHttpServer(ServerOptions.of(new WebSettings(address.host(), address.port(), WebConfig.OPEN, WebLimits.DEFAULT)))
+        return vertx.createHttpServer(ServerOptions.of(
+                        new WebSettings(address.host(), address.port(), WebConfig.OPEN, WebLimits.DEFAULT)))
                 .connectionHandler(connection -> {
                     // See WebFace.admit.
                     if (port == 0) {
@@ -70,7 +67,9 @@ public final class HealthPort extends VerticleBase {
                 .listen()
                 .onSuccess(server -> {
                     port = server.actualPort();
-                    logger.atInfo().addKeyValue("listen", actualAddress().toString()).log("health_port_started");
+                    logger.atInfo()
+                            .addKeyValue("listen", actualAddress().toString())
+                            .log("health_port_started");
                 })
                 .recover(failure -> Future.failedFuture(new IOException(
                         "cannot listen on " + address + " (http.health-listen): " + failure.getMessage(), failure)));
@@ -112,17 +111,20 @@ public final class HealthPort extends VerticleBase {
         SortedMap<String, ComponentHealth> components = Aggregate.partOf(report, request.pathParam("cluster"));
         return components.isEmpty()
                 ? missing(report)
-                : aggregate(Aggregate.of(components, report.generatedAt(), Map.of()).status());
+                : aggregate(
+                        Aggregate.of(components, report.generatedAt(), Map.of()).status());
     }
 
     private Answer component(RoutingContext request) {
         HealthReport report = sources.health().report();
-        ComponentHealth component = report.components().get(request.pathParam("cluster") + "/" + request.pathParam("component"));
+        ComponentHealth component =
+                report.components().get(request.pathParam("cluster") + "/" + request.pathParam("component"));
         return component == null ? missing(report) : status(component.status());
     }
 
     private Answer member(RoutingContext request) {
-        Map<String, Object> readiness = clusters.readiness(request.pathParam("cluster"), request.pathParam("member"), clock.wall());
+        Map<String, Object> readiness =
+                clusters.readiness(request.pathParam("cluster"), request.pathParam("member"), clock.wall());
         if (readiness == null) {
             return missing(sources.health().report());
         }

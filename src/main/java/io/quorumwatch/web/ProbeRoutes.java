@@ -27,6 +27,7 @@ final class ProbeRoutes implements RouteSet {
         RouteSet.read(
                 router,
                 "/readyz",
-                request -> ProbeQuery.send(Readiness.of(sources).answer(shuttingDown, Answer.pretty(request)), request));
+                request ->
+                        ProbeQuery.send(Readiness.of(sources).answer(shuttingDown, Answer.pretty(request)), request));
     }
 }

@@ -1,7 +1,5 @@
 package io.quorumwatch.wiring;
 
-import io.quorumwatch.subscriber.ClusterEndpoint;
-import io.quorumwatch.web.HealthPort;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.backup.BackupTracker;
 import io.quorumwatch.backup.BackupWatchers;
@@ -28,6 +26,7 @@ import io.quorumwatch.source.discovery.DiscoveryListener;
 import io.quorumwatch.source.discovery.DiscoverySettings;
 import io.quorumwatch.source.discovery.MemberDiscovery;
 import io.quorumwatch.source.logs.LogTally;
+import io.quorumwatch.subscriber.ClusterEndpoint;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.OnContext;
@@ -36,6 +35,7 @@ import io.quorumwatch.time.Timers;
 import io.quorumwatch.watcher.Watchers;
 import io.quorumwatch.web.AcknowledgeRoute;
 import io.quorumwatch.web.BackupRoute;
+import io.quorumwatch.web.HealthPort;
 import io.quorumwatch.web.RouteSet;
 import io.quorumwatch.web.WebFace;
 import io.vertx.core.Context;
@@ -260,7 +260,10 @@ public final class AgentRuntime {
     }
 
     public String healthListen() {
-        return http.healthPort().stream().map(port -> port.actualAddress().toString()).findAny().orElse("none");
+        return http.healthPort().stream()
+                .map(port -> port.actualAddress().toString())
+                .findAny()
+                .orElse("none");
     }
 
     public HealthReport health() {
@@ -379,8 +382,7 @@ public final class AgentRuntime {
         logger.atInfo().log("agent_stopping");
         http.healthPort().forEach(HealthPort::beginShutdown);
         return face.beginShutdown()
-                .compose(announced -> Future.join(
-                        grace(), fleet == null ? Future.succeededFuture() : fleet.handOver()))
+                .compose(announced -> Future.join(grace(), fleet == null ? Future.succeededFuture() : fleet.handOver()))
                 .transform(handedOver -> parts.stop())
                 .eventually(() -> started)
                 .andThen(done -> {

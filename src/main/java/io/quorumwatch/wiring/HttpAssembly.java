@@ -1,8 +1,7 @@
 package io.quorumwatch.wiring;
 
-import io.quorumwatch.config.ListenAddress;
-import io.quorumwatch.web.HealthPort;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.custom.WatcherRegistry;
 import io.quorumwatch.health.history.History;
@@ -15,6 +14,7 @@ import io.quorumwatch.source.logs.LogIntake;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.web.AlertLinks;
 import io.quorumwatch.web.FleetSources;
+import io.quorumwatch.web.HealthPort;
 import io.quorumwatch.web.HostedApi;
 import io.quorumwatch.web.OwnerService;
 import io.quorumwatch.web.RestartAdvisor;

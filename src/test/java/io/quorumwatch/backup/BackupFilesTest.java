@@ -1,20 +1,20 @@
 package io.quorumwatch.backup;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Set;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupFilesTest {
@@ -126,8 +126,15 @@ class BackupFilesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "backup.log.1, 900000", "backup.log.2.gz, 900000", "backup.log-20260301, 900000", "last-run.txt, 7", "manifest.json, 1500",
-        "tmp.Xk3hQ9aZ1b, 1999", "b.tar.gz, 161", "b.db, 900", "b.db.gz, 161"
+        "backup.log.1, 900000",
+        "backup.log.2.gz, 900000",
+        "backup.log-20260301, 900000",
+        "last-run.txt, 7",
+        "manifest.json, 1500",
+        "tmp.Xk3hQ9aZ1b, 1999",
+        "b.tar.gz, 161",
+        "b.db, 900",
+        "b.db.gz, 161"
     })
     void aLeftoverOfAFailedJobIsNoBackup(String name, int bytes) throws IOException {
         write("a.db", "x".repeat(2000), 50);
@@ -138,8 +145,13 @@ class BackupFilesTest {
 
     @ParameterizedTest
     @CsvSource({
-        "kv-2026-02-28.db, kv-2026-03-02.db", "kv.db.1.gz, kv.db", "kv.Sat, kv.Mon", "kv.db.9f3a1c, kv.db.b27e40",
-        "kv.db-20260228, kv.db-20260302", "snapshot-1700000000, snapshot-1700086400", "etcd-3.5.1.snap, etcd-3.6.0.snap"
+        "kv-2026-02-28.db, kv-2026-03-02.db",
+        "kv.db.1.gz, kv.db",
+        "kv.Sat, kv.Mon",
+        "kv.db.9f3a1c, kv.db.b27e40",
+        "kv.db-20260228, kv.db-20260302",
+        "snapshot-1700000000, snapshot-1700086400",
+        "etcd-3.5.1.snap, etcd-3.6.0.snap"
     })
     void aBackupThatIsNamedAndSizedLikeTheLastOneCounts(String earlier, String later) throws IOException {
         write(earlier, "x".repeat(2000), 50);

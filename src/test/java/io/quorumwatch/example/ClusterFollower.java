@@ -19,7 +19,9 @@ public final class ClusterFollower extends VerticleBase {
     @Override
     public Future<?> start() {
         ClusterSubscription.open(vertx, "kv", report -> {
-            String incident = report.incident() == null ? "no incident" : report.incident().summary();
+            String incident = report.incident() == null
+                    ? "no incident"
+                    : report.incident().summary();
             output.accept(report.service() + ": " + incident);
         });
         return Future.succeededFuture();
@@ -28,6 +30,7 @@ public final class ClusterFollower extends VerticleBase {
     public static void main(String[] members) {
         Vertx vertx = Vertx.vertx();
         vertx.deployVerticle(new ClusterFollower(System.out::println)).await();
-        vertx.deployVerticle(new Agent(new AgentOptions().addCluster("kv", "etcd", members))).await();
+        vertx.deployVerticle(new Agent(new AgentOptions().addCluster("kv", "etcd", members)))
+                .await();
     }
 }

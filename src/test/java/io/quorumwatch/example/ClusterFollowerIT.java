@@ -21,8 +21,11 @@ class ClusterFollowerIT {
         try (EtcdCluster etcd = EtcdCluster.start(3)) {
             List<String> early = follow(vertx);
             awaitLast(early, "UNKNOWN: no incident");
-            String[] members = etcd.members().stream().map(member -> member.clients().getAuthority()).toArray(String[]::new);
-            String agent = vertx.deployVerticle(new Agent(new AgentOptions().addCluster("kv", "etcd", members))).await();
+            String[] members = etcd.members().stream()
+                    .map(member -> member.clients().getAuthority())
+                    .toArray(String[]::new);
+            String agent = vertx.deployVerticle(new Agent(new AgentOptions().addCluster("kv", "etcd", members)))
+                    .await();
             awaitLast(early, "SERVING");
 
             etcd.kill(0);
@@ -48,6 +51,7 @@ class ClusterFollowerIT {
     }
 
     private static void awaitLast(List<String> lines, String start) {
-        Eventually.passes(start, Waiting.LIMIT, () -> assertThat(lines).last().asString().startsWith(start));
+        Eventually.passes(
+                start, Waiting.LIMIT, () -> assertThat(lines).last().asString().startsWith(start));
     }
 }

@@ -40,7 +40,9 @@ record ConfigText(PrintWriter out, ConfigVocabulary vocabulary) implements Confi
         out.printf("  journal   %s%n", journal == null ? "none" : journal);
         out.printf("  listen    %s%n", listen(config.http(), web));
         if (config.http().healthListen() != null) {
-            out.printf("  probes    %s, status only, no authentication%n", config.http().healthListen());
+            out.printf(
+                    "  probes    %s, status only, no authentication%n",
+                    config.http().healthListen());
         }
         List<ReceiverConfig> receivers = config.notification().receivers();
         out.printf(

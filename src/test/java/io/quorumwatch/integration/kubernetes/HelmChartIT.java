@@ -81,7 +81,10 @@ class HelmChartIT {
         JsonNode container = container(manifests);
 
         assertThat(load(manifests).http().healthListen()).hasToString("0.0.0.0:9747");
-        assertThat(named(container.path("ports"), "health").path("containerPort").asInt()).isEqualTo(9747);
+        assertThat(named(container.path("ports"), "health")
+                        .path("containerPort")
+                        .asInt())
+                .isEqualTo(9747);
         assertThat(container.findValues("httpGet"))
                 .map(probe -> probe.path("port").asText())
                 .containsExactly("health", "health", "health");

@@ -74,7 +74,9 @@ final class SubscriberRelay extends VerticleBase {
                                 .consumer(Addresses.HEALTH_REQUEST, this::reply)
                                 .completion(),
                         vertx.eventBus()
-                                .consumer(Addresses.CLUSTER_REQUEST, request -> forward(request, Addresses.CLUSTER_REQUEST, request.body()))
+                                .consumer(
+                                        Addresses.CLUSTER_REQUEST,
+                                        request -> forward(request, Addresses.CLUSTER_REQUEST, request.body()))
                                 .completion(),
                         vertx.eventBus()
                                 .consumer(Addresses.healthRequest(self), this::reply)
