@@ -38,7 +38,7 @@ http:
   # Base URL of the links in notifications. Default: the listen address.
   # e.g. external-url: https://quorumwatch.example.org
 
-  # Bearer token for maintenance windows, restart reservations and backup reports. Without it, the API is read-only.
+  # Bearer token for maintenance windows, acknowledgements, restart reservations and backup reports. Without it, the API is read-only.
   # e.g. write-token-file: write.token
 
 # Shares the clusters with other agents. Off loopback, add tls: {ca-file, cert-file, key-file}. Requires a restart.

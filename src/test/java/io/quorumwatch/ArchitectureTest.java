@@ -187,7 +187,7 @@ class ArchitectureTest {
                             .filter(type -> released.getEntry(type.getName().replace('.', '/') + ".class") == null)
                             .map(type -> type.getSimpleName()))
                     .as(
-                            "make the type package-private, list it here as internal, or list it here and in src/docs/java/embedding.md as supported")
+                            "make the type package-private, list it here as internal, or list it here and in src/docs/contributing/architecture.md as supported")
                     .allMatch(name -> supported.contains(name) || internal.contains(name));
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
+import io.quorumwatch.testing.ManualBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -75,6 +76,14 @@ class ManualTest {
                 }
             }
         }
+    }
+
+    /** The Kubernetes lab installs that file. */
+    @Test
+    void theHelmRecipeShowsTheShippedValues() throws IOException {
+        String example = Files.readString(Path.of("conf/helm/quorumwatch/examples/etcd-statefulset.yaml"));
+        ManualBlocks.assertCurrentCode(
+                "recipes/kubernetes.md", "values", "yaml", example.substring(example.indexOf("\n\n") + 2));
     }
 
     private static void assertResolves(String link) throws IOException {

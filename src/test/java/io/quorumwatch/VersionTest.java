@@ -24,7 +24,7 @@ class VersionTest {
                 "src/docs/java/embedding.md",
                 "src/docs/start/installation.md",
                 "src/docs/recipes/kubernetes.md",
-                "src/docs/start/tutorial.md"
+                "src/docs/recipes/systemd.md"
             })
     void hasTheVersionOfThePom(Path file) throws IOException {
         String version = Pattern.compile("<artifactId>quorumwatch</artifactId>\\s*<version>(.*?)<")

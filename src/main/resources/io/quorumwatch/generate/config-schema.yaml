@@ -46,7 +46,7 @@ http:
     health-listen: {is: text, description: "A second address for probes, with only the status of /health, /livez and /readyz and no authentication. Default: none."}
     web-config-file: {is: text, description: "File with TLS and authentication settings, in the format of the Prometheus exporter toolkit."}
     external-url: {is: text, description: "Base of the links in notifications. Default: the listen address."}
-    write-token-file: {is: text, description: "File with the token that allows maintenance windows and restart reservations through the API."}
+    write-token-file: {is: text, description: "File with the token for maintenance windows, acknowledgements, restart reservations and backup reports."}
 
 client:
   keys: &client

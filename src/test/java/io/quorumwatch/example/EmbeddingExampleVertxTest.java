@@ -77,7 +77,7 @@ class EmbeddingExampleVertxTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/docs/java/embedding.md", "src/docs/java/watchers.md", "README.md"})
+    @ValueSource(strings = {"src/docs/java/embedding.md", "src/docs/java/watchers.md", "src/docs/java/event-bus.md"})
     void everyJavaBlockOfThePageIsCompiled(Path page) throws IOException {
         String source = sourceOf(getClass())
                 + sourceOf(FleetSubscriber.class)

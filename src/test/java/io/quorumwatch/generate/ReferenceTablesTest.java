@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,46 +43,50 @@ import org.yaml.snakeyaml.Yaml;
 class ReferenceTablesTest {
 
     private static final String UNDESCRIBED = "DESCRIBE THIS";
+    private static final String GUESS = "None: it is always a guess.";
 
     private final Scope scope = Scope.builtIn();
 
-    /** Each built-in profile has a page of its own. The agent's conditions are on the page that links to those. */
+    /** One table covers all built-in profiles. A condition has a row for each set of defaults. */
     @Test
     void conditionsAndLimitsAreCurrent() throws IOException {
-        List<String> links = new ArrayList<>();
+        Map<String, Map<List<String>, List<RuleSet>>> conditions = new TreeMap<>();
         for (RuleSet rules : scope.ruleSets()) {
             if (rules.isAgent()) {
                 assertCurrent("reference/conditions.md", "agent conditions", agentConditions(rules));
-            } else {
-                String profile = rules.names().get(0);
-                String page = "conditions/" + profile + ".md";
-                assertCurrent("reference/" + page, "conditions", conditions(rules));
-                links.add("[" + profile + "](" + page + ")");
+                continue;
+            }
+            for (String key : rules.conditions()) {
+                conditions
+                        .computeIfAbsent(key, unused -> new LinkedHashMap<>())
+                        .computeIfAbsent(defaults(rules, key), unused -> new ArrayList<>())
+                        .add(rules);
             }
         }
-        assertCurrent("reference/conditions.md", "systems", String.join(",\n", links) + "\n");
+        StringBuilder table = table(
+                "Condition", "Systems", "Meaning", "Severity", "Causes 503", "Blocks restarts", "Limits", "Component");
+        conditions.forEach((key, variants) -> variants.forEach((defaults, users) -> {
+            List<String> names =
+                    users.stream().flatMap(rules -> rules.names().stream()).toList();
+            Stream<String> subject = Stream.of("`" + key + "`", profiles(names), meaning(plainest(users), key));
+            table.append(row(Stream.concat(subject, defaults.stream()).toArray(String[]::new)));
+        }));
+        assertCurrent("reference/conditions.md", "conditions", table);
     }
 
-    private static StringBuilder conditions(RuleSet rules) {
-        StringBuilder table =
-                table("Condition", "Meaning", "Severity", "Causes 503", "Blocks restarts", "Limits", "Component");
-        for (String key : new TreeSet<>(rules.conditions())) {
-            table.append(row(
-                    "`" + key + "`",
-                    meaning(rules, key),
-                    key.equals("cluster-not-ready")
-                            ? "page; [the delay depends on the evidence](../../on-call/incidents.md#an-outage-always-pages)"
-                            : rules.severities(key),
-                    rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
-                    switch (RestartPolicy.worsenedByRestart(rules.plan().catalogue(), key)) {
-                        case ANY -> "yes";
-                        case PEER -> "of peers";
-                        case NONE -> "";
-                    },
-                    limits(rules, key),
-                    rules.spec(key).concern().word()));
-        }
-        return table;
+    private static List<String> defaults(RuleSet rules, String key) {
+        return List.of(
+                key.equals("cluster-not-ready")
+                        ? "page; [the delay depends on the evidence](../start/concepts.md#when-a-person-is-notified)"
+                        : rules.severities(key),
+                rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
+                switch (RestartPolicy.worsenedByRestart(rules.plan().catalogue(), key)) {
+                    case ANY -> "yes";
+                    case PEER -> "of peers";
+                    case NONE -> "";
+                },
+                limits(rules, key),
+                rules.spec(key).concern().word());
     }
 
     private static StringBuilder agentConditions(RuleSet rules) {
@@ -141,25 +146,31 @@ class ReferenceTablesTest {
         assertCurrent("reference/causes.md", "causes", causes);
     }
 
-    private static String proof(String key, List<RuleSet> users) {
-        List<CauseSpec> specs = users.stream()
-                .map(rules -> Runbook.of(rules.plan().catalogue()).cause(key))
-                .filter(Objects::nonNull)
-                .toList();
-        List<String> proofs = specs.stream()
-                .flatMap(spec -> Stream.ofNullable(spec.proof()))
-                .distinct()
-                .collect(Collectors.toList());
-        String conditions = specs.stream()
-                .flatMap(spec -> spec.when().stream().filter(spec::isProvenBy))
-                .distinct()
+    /** Where systems prove a cause differently, each proof names its systems. */
+    private String proof(String key, List<RuleSet> users) {
+        Map<String, List<String>> proofs = RuleSet.variants(
+                users.stream()
+                        .filter(rules -> !rules.isAgent() || users.size() == 1)
+                        .toList(),
+                rules -> List.of(proof(Runbook.of(rules.plan().catalogue()).cause(key))));
+        return proofs.entrySet().stream()
+                .map(proof -> (proofs.size() == 1 ? "" : "In " + profiles(proof.getValue()) + ": ") + proof.getKey())
+                .collect(Collectors.joining("<br>"));
+    }
+
+    private static String proof(CauseSpec spec) {
+        if (spec == null) {
+            return GUESS;
+        }
+        String conditions = spec.when().stream()
+                .filter(spec::isProvenBy)
                 .sorted()
                 .map(condition -> "`" + condition + "`")
                 .collect(Collectors.joining(" or "));
-        if (!conditions.isEmpty()) {
-            proofs.add(conditions + " fires.");
+        if (conditions.isEmpty()) {
+            return Objects.requireNonNullElse(spec.proof(), GUESS);
         }
-        return proofs.isEmpty() ? "None: it is always a guess." : String.join(" Or: ", proofs);
+        return (spec.proof() == null ? "" : spec.proof() + " Or ") + conditions + " fires.";
     }
 
     /** The profile whose terms are closest to those of the manual. */
@@ -271,13 +282,8 @@ class ReferenceTablesTest {
     @Test
     void theManualNamesEveryKeyThatAProfileParserAccepts() throws IOException {
         Set<String> named = new HashSet<>();
-        for (String page : List.of(
-                "extending/profiles",
-                "extending/json-profiles",
-                "extending/runbooks",
-                "on-call/restart",
-                "on-call/web-ui",
-                "extending/questions")) {
+        for (String page :
+                List.of("extending/profiles", "extending/json-profiles", "extending/runbooks", "extending/questions")) {
             matches("`+([^`]+)`+", Files.readString(Path.of("src/docs", page + ".md")))
                     .flatMap(code -> matches("([a-z-]+)", code))
                     .forEach(named::add);

@@ -37,7 +37,7 @@ class FirstAlertIT {
     void theTutorialLeadsToAReadableAlertWhoseLinksOpen() throws IOException {
         try (Tutorial tutorial = new Tutorial(directory, ENVIRONMENT);
                 AlertmanagerServer guarded = AlertmanagerServer.withPassword("agent", PASSWORD)) {
-            assertThat(tutorial.run("tar -xzf", 0)).isEmpty();
+            assertThat(tutorial.run("quorumwatch --version", 0)).contains(System.getProperty("quorumwatch.version"));
             tutorial.run("start_member", 0);
             for (int port : new int[] {12379, 22379, 32379}) {
                 awaitOk(tutorial.server(port), "/health");

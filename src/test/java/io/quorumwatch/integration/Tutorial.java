@@ -50,8 +50,9 @@ final class Tutorial implements AutoCloseable {
         Files.createSymbolicLink(
                 directory.resolve("share"),
                 Programs.require("prometheus-alertmanager").resolveSibling("share"));
-        String archive = "quorumwatch-" + System.getProperty("quorumwatch.version") + ".tar.gz";
-        Files.createSymbolicLink(directory.resolve(archive), Programs.jar().resolveSibling(archive));
+        // The directory stands for a clone in which the jar is already built.
+        Files.createSymbolicLink(directory.resolve("scripts"), Programs.scripts());
+        environment.put("QUORUMWATCH_JAR", Programs.jar().toString());
     }
 
     /** The server that the tutorial has on this port. */

@@ -228,7 +228,7 @@ class GuardServerVertxTest {
         load("enforce");
 
         ManualBlocks.assertCurrentCode(
-                "reference/kubernetes-guard.md",
+                "recipes/kubernetes.md",
                 "refusal",
                 "text",
                 "Error from server (TooManyRequests): admission webhook \"delete-0.guard.quorumwatch.io\" denied the request:\n"

@@ -9,6 +9,8 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartObstacle;
 import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.ManualBlocks;
 import io.quorumwatch.testing.TestClusters;
@@ -89,7 +91,11 @@ class ZipnetChangesTest {
         IncidentSummary summary = new IncidentSummary(
                 Replayed.of(recording).incidentAt(second),
                 Profiles.load().profile(cluster).plan(cluster));
+        Message message = new MessageComposer(summary).compose("");
         ManualBlocks.assertCurrent(
-                "systems/zipnet.md", block, "> " + summary.text() + "\n>\n> " + summary.nextSteps() + "\n\n");
+                "systems/zipnet.md",
+                block,
+                "> **%s**\n>\n> %s\n\n"
+                        .formatted(message.title(), (message.factText() + " Next: " + message.step()).strip()));
     }
 }

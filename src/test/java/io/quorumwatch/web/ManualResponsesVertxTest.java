@@ -54,7 +54,7 @@ class ManualResponsesVertxTest {
     void theLoadBalancerExampleIsTheShippedOne() throws IOException {
         String example = Files.readString(Path.of("conf/haproxy.cfg"));
         assertCurrentCode(
-                "reference/members.md",
+                "recipes/load-balancer.md",
                 "haproxy",
                 "text",
                 example.substring(example.indexOf("\nbackend kv\n") + 1, example.indexOf("\nbackend kv-fallback")));
