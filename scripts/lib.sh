@@ -20,7 +20,8 @@ quick_programs='etcd:etcd-server etcdctl:etcd-client'
 test_programs="$quick_programs prometheus:prometheus promtool:prometheus logrotate:logrotate
   prometheus-alertmanager:prometheus-alertmanager amtool:prometheus-alertmanager
   systemd-journal-remote:systemd-journal-remote systemd-journal-gatewayd:systemd-journal-remote
-  journalctl:systemd systemd-socket-activate:systemd shellcheck:shellcheck pgbouncer:pgbouncer haproxy:haproxy"
+  journalctl:systemd systemd-socket-activate:systemd shellcheck:shellcheck pgbouncer:pgbouncer haproxy:haproxy
+  nginx:nginx"
 
 # Those that come from npm, each with the package that holds the program itself for this kind of machine.
 # shellcheck disable=SC2034 # read by others

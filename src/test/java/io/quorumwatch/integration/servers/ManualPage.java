@@ -7,11 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The examples on the manual page of a system. */
-record ManualPage(String system, String text) {
+/** The examples on the manual page of a system or a recipe. */
+record ManualPage(String name, String text) {
 
     static ManualPage of(String system) throws IOException {
         return new ManualPage(system, Files.readString(Path.of("src/docs/systems", system + ".md")));
+    }
+
+    static ManualPage recipe(String name) throws IOException {
+        return new ManualPage(name, Files.readString(Path.of("src/docs/recipes", name + ".md")));
     }
 
     /** The first code block that contains the text. */
@@ -36,6 +40,6 @@ record ManualPage(String system, String text) {
                 .map(match -> match.group(1))
                 .filter(code -> code.contains(part))
                 .findFirst()
-                .orElseThrow(() -> new AssertionError(system + ".md has no example with " + part));
+                .orElseThrow(() -> new AssertionError(name + ".md has no example with " + part));
     }
 }

@@ -127,12 +127,12 @@ final class Monitoring {
 
     /** Lists one pod, and returns the settings that find it: those of the chart's example, if there is one. */
     private ObjectNode discovery(MockApi kubernetes) throws IOException {
-        Path example = Path.of("conf/helm/quorumwatch/examples", page.system() + ".yaml");
+        Path example = Path.of("conf/helm/quorumwatch/examples", page.name() + ".yaml");
         ObjectNode settings = Files.exists(example)
                 ? Pods.yaml(Files.readString(example)).withObject("/config/clusters/0/discover/kubernetes")
                 : Pods.yaml("{namespace: storage, selector: app=server}");
         String namespace = settings.path("namespace").asText();
-        ObjectNode pod = Pods.with(Pods.running(page.system() + "-0", "127.0.0.1"), "/metadata/namespace", namespace);
+        ObjectNode pod = Pods.with(Pods.running(page.name() + "-0", "127.0.0.1"), "/metadata/namespace", namespace);
         kubernetes.put(
                 "/api/v1/namespaces/" + namespace + "/pods",
                 200,
