@@ -94,9 +94,9 @@ class ConfigSchemaTest {
         }
     }
 
-    /** The files in {@code first-use} are what newcomers write, and only some of them are valid. */
+    /** The files in {@code setup-mistakes} are what newcomers write, and only some of them are valid. */
     private static boolean isNotADeliberateMistake(Path file) {
-        return !file.getParent().endsWith("first-use")
+        return !file.getParent().endsWith("setup-mistakes")
                 || CliHarness.ofProgram().run("check", file.toString()).code() == 0;
     }
 
