@@ -25,7 +25,7 @@ final class DemoAnswers implements Supplier<List<String>> {
         try {
             details = AnswerText.request(agent, cluster).body();
         } catch (CommandFailure unreachable) {
-            // The agent is stopping or has no HTTP server. The console's own line still shows its health.
+            // The agent is stopping.
             return List.of();
         }
         List<String> states = details.path("answers").findValuesAsText("state");

@@ -1,6 +1,7 @@
 package io.quorumwatch.cli;
 
 import io.quorumwatch.Agent;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.ListenOption;
@@ -9,10 +10,13 @@ import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.log.LogFormat;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.simulate.CommitteeOptions;
 import io.quorumwatch.simulate.Scenario;
 import io.quorumwatch.simulate.SimulatedCommittee;
@@ -66,6 +70,12 @@ final class DemoCommand implements Callable<Integer> {
             description = "Run a fault scenario; 'list' shows the available ones")
     private @Nullable String scenario;
 
+    @Option(
+            names = "--console",
+            description =
+                    "Print the console instead of the log even without a terminal; --format still selects the log")
+    private boolean preferConsole;
+
     @Mixin
     private LogOptions log = new LogOptions();
 
@@ -89,7 +99,7 @@ final class DemoCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--members: found " + members + ", expected 1 to " + CommitteeOptions.MOST_MEMBERS);
         }
-        log.startUnlessOnTerminal("demo");
+        boolean logged = log.startIfWanted("demo", !preferConsole && !LogFormat.onTerminal());
         AgentRun run = new AgentRun();
         SystemClock clock = new SystemClock();
         CommitteeOptions options = CommitteeOptions.demo().withMembers(members);
@@ -101,13 +111,15 @@ final class DemoCommand implements Callable<Integer> {
                 START,
                 failure -> CommandFailure.failed("the simulated committee did not start: " + failure));
         Profiles profiles = Profiles.load();
-        Agent agent = run.start(
-                config(options, served.ports(), logs, profiles), profiles, List.of(new DemoRoutes(served)::mount));
+        AgentConfig config = config(options, served.ports(), logs, profiles);
+        DemoMessages messages = messages(run, config.clusters().get(0), profiles, clock);
+        Agent agent = run.start(config, profiles, List.of(new DemoRoutes(served)::mount));
         DemoConsole view = DemoConsole.of(
                 served,
-                new DemoConsole.Watch(agent::health, agent::openIncidents, answers(agent)),
+                new DemoConsole.Watch(answers(agent), messages::drain),
                 header(agent, committee, logs),
-                () -> System.exit(0));
+                () -> System.exit(0),
+                logged);
         run.stopOnSignal(view::stop, () -> {
             logs.close();
             log.stop();
@@ -121,6 +133,16 @@ final class DemoCommand implements Callable<Integer> {
         }
         run.awaitStop();
         return ExitCode.OK;
+    }
+
+    private static DemoMessages messages(AgentRun run, ClusterConfig cluster, Profiles profiles, SystemClock clock) {
+        Profile profile = profiles.profile(cluster);
+        DemoMessages messages = new DemoMessages(WatchPlan.of(cluster, profile.voters(), profile.thresholds()), clock);
+        var unused = AgentRun.await(
+                run.vertx().deployVerticle(messages),
+                START,
+                failure -> CommandFailure.failed("the console did not start: " + failure));
+        return messages;
     }
 
     private static Supplier<List<String>> answers(Agent agent) {
@@ -173,19 +195,18 @@ final class DemoCommand implements Callable<Integer> {
     }
 
     private static List<String> header(Agent agent, SimulatedCommittee committee, MemberLogFiles logs) {
+        String watched = "Watching " + CommitteeOptions.INSTANCE + ", a simulated zipnet committee of "
+                + committee.members().size() + " with an aggregator and " + CommitteeOptions.CLIENTS + " clients.";
+        if (!agent.listen().contains(":")) {
+            return List.of(watched);
+        }
         String base = "http://" + agent.listen();
-        String cluster = CommitteeOptions.INSTANCE;
         return List.of(
-                "Monitoring " + cluster + ", a simulated committee of "
-                        + committee.members().size() + " with an aggregator and "
-                        + CommitteeOptions.CLIENTS + " clients.",
-                "  web UI    " + base + "/",
-                "  health    " + base + "/health",
-                "  metrics   " + base + "/metrics",
-                "  cluster   " + base + "/api/v1/clusters/" + cluster,
-                "  incidents " + base + "/api/v1/incidents",
-                "  explain   quorumwatch explain --url " + base,
-                "  logs      " + logs.directory(),
-                "  faults    " + base + "/api/v1/demo/faults");
+                "Open " + base + "/ to see the demo and simulate faults.",
+                watched,
+                "  Health    " + base + "/health",
+                "  Metrics   " + base + "/metrics",
+                "  Explain   quorumwatch explain --url " + base,
+                "  Logs      " + logs.directory());
     }
 }

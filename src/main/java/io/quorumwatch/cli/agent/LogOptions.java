@@ -34,13 +34,14 @@ public final class LogOptions {
         }
     }
 
-    /** Logs from now on, unless the terminal is used for something better and nobody asked for a log. */
-    public void startUnlessOnTerminal(String nodeId) {
-        if (format != null || !LogFormat.onTerminal()) {
-            start(nodeId);
-        } else {
+    /** Starts the log if a format was given, or if {@code byDefault}. Returns whether it did. */
+    public boolean startIfWanted(String nodeId, boolean byDefault) {
+        if (format == null && !byDefault) {
             Logging.withoutEvents();
+            return false;
         }
+        start(nodeId);
+        return true;
     }
 
     private LogFormat format() {

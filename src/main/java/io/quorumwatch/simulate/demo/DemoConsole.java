@@ -1,13 +1,13 @@
 package io.quorumwatch.simulate.demo;
 
-import io.quorumwatch.bus.HealthReport;
-import io.quorumwatch.bus.HealthStatus;
-import io.quorumwatch.bus.Incident;
 import io.quorumwatch.log.LogFormat;
+import io.quorumwatch.simulate.ActiveFault;
+import io.quorumwatch.simulate.CommitteeOptions;
 import io.quorumwatch.simulate.Fault;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -16,23 +16,20 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The demonstration on a terminal: where to look, which key does what, and one line that is renewed every second and kept whenever
- * something of it changes. Without a terminal only the changes are printed, to standard error since standard output belongs to the log,
- * and no key is read.
+ * The demo's console: the addresses, the cluster's answers, the simulated faults and the notifications, each when it changes. On a
+ * terminal it also reads keys.
  *
- * <p>Works on two daemon threads of its own, so that neither printing nor a terminal that does not take output holds up an event loop.
+ * <p>It uses two daemon threads of its own, so that a blocked terminal does not hold up an event loop.
  */
 public final class DemoConsole {
 
     /**
-     * What the agent says. All are called from a thread of the console.
+     * What the agent reports. The console's thread polls both once a second.
      *
-     * @param health its present report
-     * @param incidents the open ones
      * @param answers the lines of the answers if they have changed, and otherwise none
+     * @param messages the notifications since the previous call
      */
-    public record Watch(
-            Supplier<HealthReport> health, Supplier<List<Incident>> incidents, Supplier<List<String>> answers) {}
+    public record Watch(Supplier<List<String>> answers, Supplier<List<String>> messages) {}
 
     private final SimulatedMembers members;
     private final Watch watch;
@@ -44,27 +41,26 @@ public final class DemoConsole {
     private final Terminal terminal = new Terminal();
     private final ScheduledExecutorService printer =
             Executors.newSingleThreadScheduledExecutor(work -> daemon(work, "demo-console"));
-    private int columns;
-    private String lastSubstance = "";
-    private String lastIncidents = "";
-    private boolean lineOpen;
+    private List<ActiveFault> printedFaults = List.of();
     private volatile @Nullable String chosen;
 
     /**
-     * A console that has not begun.
+     * Creates a console that has not started.
      *
-     * @param watch what the agent says, read once a second
-     * @param header what stands at the top: what runs here and at which addresses
+     * @param header the first lines: what runs here, and at which addresses
      * @param quit what the key {@code q} does
+     * @param logged whether the log is written to standard output
      */
-    public static DemoConsole of(SimulatedMembers members, Watch watch, List<String> header, Runnable quit) {
+    public static DemoConsole of(
+            SimulatedMembers members, Watch watch, List<String> header, Runnable quit, boolean logged) {
         boolean onTerminal = LogFormat.onTerminal();
-        return new DemoConsole(members, watch, header, quit, System.in, output(onTerminal), onTerminal);
+        PrintStream out = new PrintStream(output(onTerminal, logged), false, StandardCharsets.UTF_8);
+        return new DemoConsole(members, watch, header, quit, System.in, out, onTerminal);
     }
 
-    /** Where it writes. */
-    static PrintStream output(boolean onTerminal) {
-        return onTerminal ? System.out : System.err;
+    /** A program that reads the log must get nothing else. */
+    static PrintStream output(boolean onTerminal, boolean logged) {
+        return logged && !onTerminal ? System.err : System.out;
     }
 
     DemoConsole(
@@ -88,13 +84,12 @@ public final class DemoConsole {
     public void start() {
         header.forEach(out::println);
         if (onTerminal) {
-            columns = Terminal.columns();
             boolean single = terminal.takeSingleKeys();
             Runtime.getRuntime().addShutdownHook(new Thread(terminal::restore, "demo-console-restore"));
-            out.print(ConsoleView.help(members.members()));
-            out.println(single ? "" : "(press Enter after the key)\n");
+            out.println("\n" + ConsoleView.help(members.members()) + (single ? "" : "\nPress Enter after the key."));
             daemon(this::readKeys, "demo-console-keys").start();
         }
+        out.flush();
         printer.scheduleWithFixedDelay(this::print, 0, 1, TimeUnit.SECONDS);
     }
 
@@ -112,41 +107,23 @@ public final class DemoConsole {
         return thread;
     }
 
-    /** Prints one second's line. */
+    /** Prints what has changed. */
     void print() {
         DemoState state = members.state();
-        HealthReport report = watch.health().get();
-        tellIncidents(watch.incidents().get());
-        watch.answers().get().forEach(this::say);
-        String substance = ConsoleView.substance(state, report);
-        boolean news = !substance.equals(lastSubstance);
-        lastSubstance = substance;
-        String line = ConsoleView.line(state, report);
-        if (onTerminal) {
-            renew(line, report.status(), news);
-        } else if (news) {
-            out.println(line);
+        if (!state.faults().equals(printedFaults)) {
+            printedFaults = state.faults();
+            out.println(ConsoleView.faults(state));
+        }
+        List<String> answers = watch.answers().get();
+        if (!answers.isEmpty()) {
+            out.println(ConsoleView.entry(state.at(), CommitteeOptions.INSTANCE, List.of()));
+            answers.forEach(out::println);
+        }
+        for (String message : watch.messages().get()) {
+            out.println(ConsoleView.entry(
+                    state.at(), "Notification", message.lines().toList()));
         }
         out.flush();
-    }
-
-    /** Says each first cause once, with what to do. */
-    private void tellIncidents(List<Incident> open) {
-        String told = ConsoleView.incidents(open);
-        if (!told.equals(lastIncidents)) {
-            lastIncidents = told;
-            out.print((lineOpen ? "\n" : "") + (told.isEmpty() ? "no open incident\n" : told));
-            lineOpen = false;
-        }
-    }
-
-    private void renew(String line, HealthStatus status, boolean news) {
-        String before = news && lineOpen ? "\n" : "\r";
-        boolean plain = System.getenv("NO_COLOR") != null;
-        out.print(before
-                + (plain ? ConsoleView.cut(line, columns) : ConsoleView.coloured(line, status, columns))
-                + "\u001b[K");
-        lineOpen = true;
     }
 
     private void say(String text) {
@@ -154,8 +131,7 @@ public final class DemoConsole {
             return;
         }
         printer.execute(() -> {
-            out.print((lineOpen ? "\n" : "") + text + "\n");
-            lineOpen = false;
+            out.println("\n" + text);
             out.flush();
         });
     }
@@ -177,9 +153,7 @@ public final class DemoConsole {
             inject(Fault.values()[fault]);
         } else if (key == 'h') {
             chosen = null;
-            members.heal()
-                    .onSuccess(unused -> say("healed"))
-                    .onFailure(cause -> say("cannot heal: " + cause.getMessage()));
+            members.heal().onFailure(cause -> say("cannot heal: " + cause.getMessage()));
         } else if (key == 'q') {
             quit.run();
         } else if (key == '?') {
@@ -196,8 +170,6 @@ public final class DemoConsole {
         chosen = null;
         boolean given = member != null && fault.needs() != Fault.Needs.NOTHING;
         members.inject(fault, given ? new String[] {member} : new String[0])
-                .onSuccess(done ->
-                        say((fault.word() + " " + String.join(", ", done)).strip() + ": expect " + fault.expectation()))
-                .onFailure(cause -> say(fault.word() + " failed: " + cause.getMessage()));
+                .onFailure(cause -> say("cannot simulate this fault: " + cause.getMessage()));
     }
 }

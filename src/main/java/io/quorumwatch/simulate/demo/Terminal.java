@@ -7,12 +7,10 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The terminal under the console: how wide it is, and single keys without Enter. Asks {@code stty}, because Java has
+ * The terminal under the console: single keys without Enter. Asks {@code stty}, because Java has
  * no word for it; without {@code stty} keys need Enter, and nothing else changes. Blocks for some milliseconds: not for event loops.
  */
 final class Terminal {
-
-    private static final int USUAL_COLUMNS = 120;
 
     private String saved = "";
 
@@ -28,11 +26,6 @@ final class Terminal {
             String unused = stty("'" + saved + "'");
             saved = "";
         }
-    }
-
-    static int columns() {
-        String[] size = Objects.toString(stty("size"), "").split(" ", 2);
-        return size.length == 2 && size[1].matches("[1-9][0-9]{0,4}") ? Integer.parseInt(size[1]) : USUAL_COLUMNS;
     }
 
     /** The output of {@code stty}; null if it failed. */

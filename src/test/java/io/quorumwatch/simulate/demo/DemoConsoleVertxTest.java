@@ -2,8 +2,6 @@ package io.quorumwatch.simulate.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.bus.HealthReport;
-import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.simulate.CommitteeOptions;
 import io.quorumwatch.simulate.Fault;
 import io.quorumwatch.simulate.SimulatedCommittee;
@@ -15,9 +13,9 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,8 +27,6 @@ import org.junit.jupiter.api.Test;
 class DemoConsoleVertxTest {
 
     private static final Instant START = Instant.parse("2026-11-21T05:46:00Z");
-    private static final HealthReport READY =
-            new HealthReport(HealthStatus.READY, START, List.of(), Map.of(), new TreeMap<>());
 
     private final Vertx vertx = Vertx.vertx();
     private final VirtualTime time = new VirtualTime();
@@ -38,9 +34,11 @@ class DemoConsoleVertxTest {
             new SimulatedMembers(vertx, new SimulatedCommittee(CommitteeOptions.demo(), START, event -> {}), time);
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
     private final AtomicInteger quits = new AtomicInteger();
+    private final Queue<List<String>> answers = new ArrayDeque<>();
+    private final Queue<List<String>> messages = new ArrayDeque<>();
     private final DemoConsole console = new DemoConsole(
             members,
-            new DemoConsole.Watch(() -> READY, List::of, List::of),
+            new DemoConsole.Watch(() -> next(answers), () -> next(messages)),
             List.of(),
             quits::incrementAndGet,
             InputStream.nullInputStream(),
@@ -68,14 +66,35 @@ class DemoConsoleVertxTest {
         return printed.toString(StandardCharsets.UTF_8).lines().toList();
     }
 
+    private static List<String> next(Queue<List<String>> queue) {
+        return queue.isEmpty() ? List.of() : queue.remove();
+    }
+
     @Test
-    void printsALineOnlyWhenSomethingIsNews() throws TimeoutException {
+    void printsAnswersFaultsAndMessagesOnceEach() throws TimeoutException {
         after(20);
+        console.print();
+        assertThat(lines()).isEmpty();
+
+        answers.add(List.of("  Are rounds finalizing?  no"));
+        messages.add(List.of("Firing (page): acme.mainnet is down\nNext: start server-1."));
+        assertThat(members.inject(Fault.KILL, "server-1").await(10, TimeUnit.SECONDS))
+                .hasSize(1);
         console.print();
         console.print();
         after(5);
         console.print();
-        assertThat(lines()).hasSize(1).first().asString().contains("leader server-", "bonds 2 2 2");
+
+        assertThat(lines().stream().filter(line -> !line.isEmpty()).map(line -> line.replaceFirst(".* UTC  ", "")))
+                .containsExactly(
+                        "Simulating",
+                        "  Kill a server; its port refuses connections (server-1)",
+                        "acme.mainnet",
+                        "  Are rounds finalizing?  no",
+                        "Notification",
+                        "  Firing (page): acme.mainnet is down",
+                        "  Next: start server-1.",
+                        "No fault is simulated any more.");
     }
 
     @Test

@@ -1,0 +1,46 @@
+package io.quorumwatch.cli;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.notify.SlackPreview;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+
+/** Collects the messages that a Slack receiver would get from the demo's agent. */
+final class DemoMessages extends VerticleBase {
+
+    /** Later messages are dropped while the console's output is blocked. */
+    private static final int MAX_WAITING = 100;
+
+    private final BlockingQueue<String> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
+    private final WatchPlan plan;
+    private final AgentClock clock;
+
+    DemoMessages(WatchPlan plan, AgentClock clock) {
+        this.plan = plan;
+        this.clock = clock;
+    }
+
+    @Override
+    public Future<?> start() {
+        SlackPreview slack = new SlackPreview(Timers.of(vertx), clock, message -> waiting.offer(message.text()));
+        slack.watch(List.of(plan));
+        return vertx.eventBus()
+                .<Incident>localConsumer(Addresses.INCIDENT, message -> slack.update(message.body()))
+                .completion();
+    }
+
+    /** Returns the messages since the previous call. Any thread may call it. */
+    List<String> drain() {
+        List<String> messages = new ArrayList<>();
+        waiting.drainTo(messages);
+        return messages;
+    }
+}
