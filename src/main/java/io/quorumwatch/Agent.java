@@ -13,6 +13,7 @@ import io.quorumwatch.custom.WatcherRegistry;
 import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.internal.VertxSupport;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
@@ -82,6 +83,7 @@ public final class Agent extends VerticleBase {
         if (context.getInstanceCount() > 1) {
             return Future.failedFuture(new IllegalArgumentException("deploy only one instance of the agent"));
         }
+        VertxSupport.check();
         if (runtime != null) {
             return runtime.start(context);
         }
