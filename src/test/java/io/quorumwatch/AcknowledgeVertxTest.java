@@ -35,7 +35,7 @@ class AcknowledgeVertxTest {
     private static final String TOKEN = "0123456789abcdef";
     private static final String INCIDENTS = "/api/v1/incidents";
     private static final String ROUTE = INCIDENTS + "/kv/acknowledge";
-    private static final String NOTE = "{\"note\": \"new disk\"}";
+    private static final String NOTE = "{\"note\": \"new disk, \u0645\u06CC\u200C\u06A9\u0646\u0645\"}";
 
     private final InMemoryFleet network = new InMemoryFleet();
 
@@ -70,7 +70,8 @@ class AcknowledgeVertxTest {
         assertThat(host.post(first, INCIDENTS + "/other/acknowledge", TOKEN, NOTE)
                         .statusCode())
                 .isEqualTo(404);
-        for (String body : List.of("[]", "{\"note\": 1}", "{\"nite\": \"\"}", "{\"note\": \"a\\nb\"}")) {
+        for (String body : List.of(
+                "[]", "{\"note\": 1}", "{\"nite\": \"\"}", "{\"note\": \"a\\nb\"}", "{\"note\": \"a\u202Eb\"}")) {
             assertThat(host.post(first, ROUTE, TOKEN, body).statusCode())
                     .as(body)
                     .isEqualTo(400);

@@ -1,8 +1,10 @@
 package io.quorumwatch.cli;
 
+import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
+import io.quorumwatch.internal.Unicode;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -20,6 +22,7 @@ public record Cli(Console console, Map<String, Supplier<Callable<Integer>>> comm
     /** Runs the command and returns its exit code, see {@link ExitCode}; never throws, never ends the process. */
     public int execute(String... arguments) {
         try {
+            refuseDamaged(arguments);
             int code = run(withStandardOptions(arguments));
             // Nobody has heard an answer that could not be written.
             return console.out().checkError() ? new Complaints(console).unheard(code) : code;
@@ -28,6 +31,16 @@ public record Cli(Console console, Map<String, Supplier<Callable<Integer>>> comm
         } finally {
             console.out().flush();
             console.err().flush();
+        }
+    }
+
+    /** The argument is not quoted, because it may be a secret. */
+    private static void refuseDamaged(String[] arguments) {
+        for (int i = 0; i < arguments.length; i++) {
+            if (Unicode.isDamaged(arguments[i])) {
+                throw CommandFailure.usage("argument " + (i + 1) + " is not valid text in " + Unicode.describeLocale()
+                        + "; set LC_ALL to an installed locale with its encoding, such as C.UTF-8");
+            }
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorumwatch.config;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.internal.Unicode;
 import java.net.URI;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ final class AgentReader {
         try {
             return Path.of(text);
         } catch (InvalidPathException notAPath) {
-            setting.refuse(allowed);
+            setting.refuse(Unicode.expectedPath(text, allowed));
             return null;
         }
     }

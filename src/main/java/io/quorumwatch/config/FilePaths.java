@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.internal.Unicode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -44,7 +45,7 @@ final class FilePaths {
         try {
             return directory.resolve(text).normalize();
         } catch (InvalidPathException notAPath) {
-            setting.refuse("the path of a file");
+            setting.refuse(Unicode.expectedPath(text, "the path of a file"));
             return null;
         }
     }

@@ -3,6 +3,7 @@ package io.quorumwatch.maintenance;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.TimeText;
+import io.quorumwatch.internal.Unicode;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,7 +27,7 @@ final class WindowRequest {
     private static final Duration MAX_LEAD_TIME = Duration.ofDays(90);
     private static final int MAX_TEXT_LENGTH = 200;
     private static final int MAX_SUGGESTIONS = 20;
-    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
+    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}" + Unicode.HIDDEN + "]");
     private static final List<String> FIELDS =
             List.of("clusters", "all_clusters", "members", "from", "for", "until", "outage", "reason", "author");
 

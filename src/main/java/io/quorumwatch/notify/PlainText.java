@@ -1,12 +1,13 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.internal.Unicode;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /** Prepares text that may come from a member for a field with a size limit. */
 final class PlainText {
 
-    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}&&[^\\n]]");
+    private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cs}&&[^\\n]]|" + Unicode.HIDDEN);
     private static final String TRUNCATED = "… (truncated)";
 
     private PlainText() {}

@@ -2,6 +2,7 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.incident.IncidentBoard;
+import io.quorumwatch.internal.Unicode;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
@@ -21,7 +22,7 @@ public final class AcknowledgeRoute implements RouteSet {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Set<String> FIELDS = Set.of("author", "note");
-    private static final Pattern TEXT = Pattern.compile("[^\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]{0,200}");
+    private static final Pattern TEXT = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}" + Unicode.HIDDEN + "]{0,200}");
 
     private final WriteRequests writes;
     private final IncidentBoard board;

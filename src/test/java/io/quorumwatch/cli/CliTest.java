@@ -63,6 +63,17 @@ class CliTest {
     }
 
     @Test
+    void anArgumentThatTheJvmCouldNotDecodeIsRefusedWithTheLocale() {
+        CliHarness.Ended ended = cli.run("greet", "--name", "Z\uFFFD\uFFFDrich");
+
+        assertThat(ended.code()).isEqualTo(ExitCode.USAGE);
+        assertThat(ended.out()).isEmpty();
+        assertThat(ended.err())
+                .contains("argument 3 is not valid text in the locale ")
+                .doesNotContain("rich");
+    }
+
+    @Test
     void runsTheCommandAlone() {
         assertThat(cli.run("greet", "--name=-world")).isEqualTo(new Ended(0, "hello -world\n", ""));
     }

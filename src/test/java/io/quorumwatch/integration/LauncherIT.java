@@ -170,6 +170,14 @@ class LauncherIT {
         assertThat(launch("status", Map.of())).doesNotContain("SharedArchiveFile", "DumpLoadedClassList");
     }
 
+    @ParameterizedTest
+    @CsvSource({"LANG, '', C.UTF-8", "LC_ALL, POSIX, C.UTF-8", "LANG, xx_XX.UTF-8, C.UTF-8", "LANG, C.UTF-8, kept"})
+    void anAsciiOrMissingLocaleIsReplaced(String variable, String value, String expected) throws Exception {
+        Files.writeString(home.resolve("bin/java"), "#!/bin/sh\necho \"${LC_ALL:-kept}\"\n");
+
+        assertThat(launch("check", Map.of(variable, value))).isEqualTo(expected);
+    }
+
     private String launch(String arguments, Map<String, String> variables) throws Exception {
         List<String> command = new ArrayList<>(List.of("sh", "bin/quorumwatch"));
         command.addAll(List.of(arguments.split(" ", -1)));

@@ -122,7 +122,9 @@ public final class InitCommand implements Callable<Integer> {
             }
             // A configuration with only some of the members would have the wrong quorum.
             if (code == ExitCode.OK) {
-                print(config, clusters, grpcPorts, finder.warnings());
+                List<String> warnings = new ArrayList<>(finder.warnings());
+                clusters.forEach((profile, members) -> warnings.addAll(StarterConfig.replacedNames(profile, members)));
+                print(config, clusters, grpcPorts, warnings);
             }
             return code;
         }

@@ -5,6 +5,7 @@ import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.Parameters;
+import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import io.quorumwatch.profile.ProfileMatch;
@@ -95,6 +96,29 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
         return header + yaml(clusters) + NOTIFY_EXAMPLE;
     }
 
+    /** Describes each name from a member list that the configuration cannot use. */
+    static List<String> replacedNames(String profile, List<Member> found) {
+        Map<String, String> readable = readableNames(profile, found);
+        List<Map<String, String>> written = members(profile, found);
+        List<String> replaced = new ArrayList<>();
+        for (int i = 0; i < found.size(); i++) {
+            String listed = found.get(i).listedName();
+            String name = written.get(i).get("name");
+            if (listed != null && !listed.isEmpty() && !Objects.equals(name, readable.get(listed))) {
+                replaced.add(
+                        "the member \"" + ProfileFiles.printable(listed) + "\" is named " + name
+                                + " here, because a name must be unique and consist of at most 100 letters, digits and . _ : @ -");
+            }
+        }
+        return replaced;
+    }
+
+    private static Map<String, String> readableNames(String profile, List<Member> found) {
+        return ReadableNames.of(
+                profile,
+                found.stream().map(Member::listedName).filter(Objects::nonNull).toList());
+    }
+
     /** PostgreSQL does not accept the credentials of the scrapes. */
     static String writeCheck(String profile) {
         boolean needsLogin =
@@ -112,9 +136,7 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
     }
 
     private static List<Map<String, String>> members(String profile, List<Member> found) {
-        Map<String, String> readable = ReadableNames.of(
-                profile,
-                found.stream().map(Member::listedName).filter(Objects::nonNull).toList());
+        Map<String, String> readable = readableNames(profile, found);
         Set<String> names = new HashSet<>();
         List<Map<String, String>> members = new ArrayList<>();
         for (Member each : found) {

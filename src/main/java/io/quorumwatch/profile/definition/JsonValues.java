@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class JsonValues {
 
     private static final int MAX_TEXT = 200;
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
     private static final String DECIMAL = "(?:\\d+(?:\\.\\d*)?|\\.\\d+)";
     private static final Pattern NUMBER = Pattern.compile("[-+]?" + DECIMAL + "(?:[eE][-+]?\\d+)?");
     private static final Pattern HEX = Pattern.compile("0[xX][0-9a-fA-F]{1,16}");
@@ -70,17 +71,14 @@ final class JsonValues {
         return end == 0 || end < parts.length() ? Double.NaN : negative ? -seconds : seconds;
     }
 
-    /** An id or address; null unless it is one short line. */
+    /** An id or address; null unless it is short. Control characters are replaced, so that a member with an odd name still counts. */
     static @Nullable String text(JsonNode node) {
         return node.isTextual() || node.isNumber() ? text(node.asText()) : null;
     }
 
     static @Nullable String text(@Nullable String text) {
-        return text == null
-                        || text.isBlank()
-                        || text.length() > MAX_TEXT
-                        || text.chars().anyMatch(Character::isISOControl)
+        return text == null || text.isBlank() || text.length() > MAX_TEXT
                 ? null
-                : text;
+                : CONTROL.matcher(text).replaceAll("?");
     }
 }

@@ -62,6 +62,16 @@ class MemberListVertxTest {
     }
 
     @Test
+    void aReplacedNameIsReported() {
+        list.getJsonObject(1).put("name", "it's b");
+
+        Ended init = init(url(first));
+
+        assertThat(init.code()).isZero();
+        assertThat(init.errLines()).singleElement().asString().contains("the member \"it's b\" is named 127.0.0.1");
+    }
+
+    @Test
     void aLoadBalancerIsReplacedByTheAdvertisedAddress(Vertx vertx) throws Exception {
         FakeMember balancer = FakeMember.start(vertx, etcd(1));
 

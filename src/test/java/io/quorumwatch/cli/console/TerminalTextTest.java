@@ -41,4 +41,11 @@ class TerminalTextTest {
 
         assertThat(TerminalText.escape(tree).path(ESCAPED).path(0).asText()).isEqualTo(ESCAPED);
     }
+
+    @Test
+    void keepsTheJoinersOfPersianAndEmoji() {
+        String text = "\u0645\u06CC\u200C\u06A9\u0646\u0645 \uD83D\uDC69\u200D\uD83D\uDCBB";
+
+        assertThat(TerminalText.escape(text)).isEqualTo(text);
+    }
 }

@@ -95,6 +95,7 @@ class JsonSourcesTest {
                 .flatExtracting(table -> table.rows().read(name -> up, responses))
                 .containsExactly(
                         new PeerTable.Row("1", 0, Double.NaN, 7, "a:1"),
+                        new PeerTable.Row("two?lines", Double.NaN, Double.NaN, Double.NaN, null),
                         new PeerTable.Row("b", 1, 0, Double.NaN, null),
                         new PeerTable.Row("c", 1, 1, Double.NaN, null));
     }
