@@ -6,6 +6,7 @@ import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.internal.LimitText;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -52,10 +53,18 @@ final class ClusterReader {
             clusters.refuse("no clusters", "a list of at least one cluster", null);
         }
         List<ClusterConfig> read = new ArrayList<>();
+        int members = 0;
         for (Setting item : items) {
             ClusterConfig cluster = read(item.section());
             if (cluster != null) {
                 read.add(cluster);
+                members += cluster.members().size();
+            }
+            // Only aliases can list so many, and they would fill the heap.
+            if (members > BoundedParser.MAX_NODES) {
+                item.refuse(
+                        "too many members", "at most " + LimitText.count(BoundedParser.MAX_NODES) + " in a file", null);
+                break;
             }
         }
         references.forEach((setting, own) -> {

@@ -18,15 +18,14 @@ final class YamlText {
     /** Ten times the largest fleet that one process is meant to watch. */
     static final int LARGEST = 4 * 1024 * 1024;
 
-    private static final int MOST_ALIASES = 1_000;
-
     private YamlText() {}
 
     /** The root node; null when the text holds no document, or when it is broken, which is then one problem. */
     static @Nullable Node compose(String text, Problems problems) {
         LoaderOptions limits = new LoaderOptions();
         limits.setCodePointLimit(LARGEST);
-        limits.setMaxAliasesForCollections(MOST_ALIASES);
+        // The parser limits what aliases expand to, which their number does not tell.
+        limits.setMaxAliasesForCollections(Integer.MAX_VALUE);
         try {
             return BoundedParser.compose(text, limits);
         } catch (BoundedParser.Excess tooMuch) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -48,7 +49,10 @@ final class WindowStore {
         if (set.windows().size() >= MAX_WINDOWS || set.size() >= MAX_ENTRIES) {
             throw new MaintenanceException(
                     Kind.CONFLICT,
-                    "too many maintenance windows",
+                    "too many maintenance windows: the limit is "
+                            + (set.windows().size() >= MAX_WINDOWS
+                                    ? LimitText.count(MAX_WINDOWS)
+                                    : LimitText.count(MAX_ENTRIES) + ", including those ended recently"),
                     "end windows or wait for them to expire; one window can cover several clusters");
         }
         try {

@@ -14,6 +14,11 @@ public interface AgentHealth {
     @Nullable
     String journalError();
 
+    /** Describes the members that are not monitored because of {@code agent.max-members}; null if there are none. */
+    default @Nullable String membersBeyondLimit() {
+        return null;
+    }
+
     /** The pods whose removal the Kubernetes guard has stalled, each with the step that resumes it. */
     default Map<String, String> stalledRemovals() {
         return Map.of();

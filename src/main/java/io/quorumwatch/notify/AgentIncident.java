@@ -44,6 +44,8 @@ final class AgentIncident {
                     + " incidents that it may have missed.",
             Condition.JOURNAL_UNWRITABLE.key(),
             "Free disk space or fix the permissions of agent.journal-directory before you restart the agent.",
+            Condition.MEMBER_LIMIT_EXCEEDED.key(),
+            "Raise agent.max-members and reload the agent, or move clusters to another agent. Until then, faults of those members go unnoticed.",
             INTERNAL_ERROR,
             "Search the agent's log for `internal_error`, which has the stack trace if something threw. Fix your own class, or report the bug.",
             AGENT_OVERLOADED,
@@ -78,6 +80,12 @@ final class AgentIncident {
     void journal(@Nullable String error, Instant now) {
         if (error != null) {
             fails(Condition.JOURNAL_UNWRITABLE.key(), agent, Severity.WARNING, error, now);
+        }
+    }
+
+    void memberLimit(@Nullable String problem, Instant now) {
+        if (problem != null) {
+            fails(Condition.MEMBER_LIMIT_EXCEEDED.key(), agent, Severity.WARNING, problem, now);
         }
     }
 

@@ -165,6 +165,7 @@ final class Dispatcher {
         absences.expire(now);
         receivers.check(agent, health, now);
         agent.journal(health.journalError(), now);
+        agent.memberLimit(health.membersBeyondLimit(), now);
         agent.internalErrors(health.barrier().errors(), now);
         agent.stalledRemovals(health.stalledRemovals(), now);
         agent.staleClusters(health.staleClusters(), now);

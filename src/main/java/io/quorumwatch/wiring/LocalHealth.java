@@ -32,6 +32,11 @@ record LocalHealth(
     }
 
     @Override
+    public @Nullable String membersBeyondLimit() {
+        return report.memberLimit().error();
+    }
+
+    @Override
     public Map<String, String> stalledRemovals() {
         return report.stalledRemovals();
     }

@@ -305,6 +305,41 @@ class ConfigLoaderTest {
 
         assertThatExceptionOfType(InvalidConfigException.class)
                 .isThrownBy(() -> assertThat(parse(bomb + SMALLEST)).isNull())
+                .withMessageContaining(":4: aliases expand too far; expected at most 1,000,000 keys and values");
+    }
+
+    @Test
+    void anAnchorServesAsManyClustersAsTheAgentHasMembers() throws Exception {
+        int members = AgentConfig.AgentSettings.DEFAULT_MAX_MEMBERS;
+        StringBuilder fleet = new StringBuilder("x-defaults: &defaults {profile: etcd, poll-every: 5s}\nclusters:\n");
+        for (int i = 0; i < members; i++) {
+            fleet.append("  - {<<: *defaults, name: c" + i + ", members: [host-" + i + ":2379]}\n");
+        }
+
+        assertThat(parse(fleet.toString()).memberCount()).isEqualTo(members);
+    }
+
+    @Test
+    void aliasesCannotListMoreMembersThanAFileCould() {
+        StringBuilder fleet = new StringBuilder("x-members: &members [");
+        for (int i = 1; i <= 900; i++) {
+            fleet.append("h" + i + ":1, ");
+        }
+        fleet.append("]\nclusters:\n");
+        for (int i = 0; i < 1000; i++) {
+            fleet.append("  - {name: c" + i + ", profile: etcd, members: *members}\n");
+        }
+
+        assertThatExceptionOfType(InvalidConfigException.class)
+                .isThrownBy(() -> assertThat(parse(fleet.toString())).isNull())
+                .withMessageContaining("too many members; expected at most 200,000 in a file");
+    }
+
+    @Test
+    void aMappingThatMergesItselfIsRefused() {
+        assertThatExceptionOfType(InvalidConfigException.class)
+                .isThrownBy(() ->
+                        assertThat(parse("http: &a {<<: *a}\n" + SMALLEST)).isNull())
                 .withMessageContaining("invalid merge");
     }
 
@@ -317,7 +352,7 @@ class ConfigLoaderTest {
                 .satisfies(invalid -> assertThat(invalid.problems())
                         .extracting(ConfigProblem::oneLine)
                         .containsExactly(directory.resolve("quorumwatch.yaml")
-                                + ":1: file too large; expected at most 200000 keys, values and brackets in a file"));
+                                + ":1: file too large; expected at most 200,000 keys and values in a file"));
     }
 
     @Test

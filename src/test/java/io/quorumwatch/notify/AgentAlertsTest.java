@@ -103,6 +103,17 @@ class AgentAlertsTest {
     }
 
     @Test
+    void membersBeyondTheLimitAreReportedOnceWithTheSetting() {
+        world.agent().membersBeyondLimit = "agent.max-members is 2; not monitoring 3 of 5 members, in orders";
+        world.advance(600);
+        assertThat(world.slack.last().json().encode()).contains("3 of 5 members, in orders", "Raise agent.max-members");
+
+        world.agent().membersBeyondLimit = null;
+        world.advance(40);
+        assertThat(world.slack.news()).containsExactly("agent warning", "agent resolved");
+    }
+
+    @Test
     void aStalledRemovalIsReportedOnceWithItsStep() {
         world.agent().stalledRemovals = Map.of("storage/etcd-2", "Drain the node again.");
         world.advance(600);

@@ -39,6 +39,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     boolean diskFull;
     Map<String, String> stalledRemovals = Map.of();
     int staleClusters;
+    String membersBeyondLimit;
     boolean monitoring = true;
     boolean current = true;
     SortedMap<String, String> failing = new TreeMap<>();
@@ -240,6 +241,11 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     @Override
     public Map<String, String> stalledRemovals() {
         return stalledRemovals;
+    }
+
+    @Override
+    public String membersBeyondLimit() {
+        return membersBeyondLimit;
     }
 
     @Override

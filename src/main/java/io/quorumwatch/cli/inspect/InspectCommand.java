@@ -9,6 +9,7 @@ import io.quorumwatch.cli.inspect.PageExplainer.Explanation;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ProfileFiles;
+import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.exposition.ExpositionLimits;
@@ -99,15 +100,7 @@ public final class InspectCommand implements Callable<Integer> {
                         : meaning.profile.terms().pages().path());
         List<LineFinding> findings = new ArrayList<>();
         PageFormat pages = meaning == null ? PageFormat.EXPOSITION : meaning.profile.format();
-        PageParser parser = pages == PageFormat.EXPOSITION
-                ? ExpositionParser.forEverything(
-                        ExpositionLimits.DEFAULT,
-                        finding -> findings.add(new LineFinding(
-                                finding.line(), finding.reason(), PageSource.scrub(finding.excerpt(), place))))
-                : pages.parsers(
-                                meaning == null ? Set.of() : meaning.profiles.families(meaning.profile),
-                                ExpositionLimits.DEFAULT)
-                        .get();
+        PageParser parser = parser(pages, meaning, findings);
         Inquiry inquiry = meaning == null ? null : meaning.profiles.inquiry(meaning.profile.name());
         Profile json = meaning != null && meaning.hasRequestsOrPeers() ? meaning.profile : null;
         Map<String, JsonResponse> responses = responses(json);
@@ -127,7 +120,13 @@ public final class InspectCommand implements Callable<Integer> {
             result = PageSource.readFile(place, pages, parser);
         }
         if (result.failure() != null) {
-            throw CommandFailure.failed(unusable(pages, result.failure(), findings));
+            throw CommandFailure.failed(unusable(pages, result.failure(), parser.exceededLimit(), findings));
+        }
+        if (parser instanceof InspectingParser inspecting && inspecting.isPartial()) {
+            console.err()
+                    .println("quorumwatch: note: there are more than "
+                            + LimitText.count(ExpositionLimits.DEFAULT.samples())
+                            + " samples, so only those that the profile reads are shown, as the agent reads them");
         }
         Page page = json == null ? result.page() : json.json().addTo(result.page(), responses);
         if (page.samples().isEmpty()) {
@@ -156,6 +155,19 @@ public final class InspectCommand implements Callable<Integer> {
             report.complaint(PageSource.scrub(explanation.complaint(), place));
         }
         return json != null && failsScrape(json, responses) ? ExitCode.FAILED : ExitCode.OK;
+    }
+
+    private PageParser parser(PageFormat pages, @Nullable Meaning meaning, List<LineFinding> findings) {
+        Set<String> families = meaning == null ? Set.of() : meaning.profiles.families(meaning.profile);
+        PageParser agent = pages.parsers(families, ExpositionLimits.DEFAULT).get();
+        if (pages != PageFormat.EXPOSITION) {
+            return agent;
+        }
+        PageParser everything = ExpositionParser.forEverything(
+                ExpositionLimits.DEFAULT,
+                finding -> findings.add(
+                        new LineFinding(finding.line(), finding.reason(), PageSource.scrub(finding.excerpt(), place))));
+        return meaning == null ? everything : new InspectingParser(everything, agent);
     }
 
     /** Without a metrics endpoint, a file in place of the URL holds the response to the first request. */
@@ -221,7 +233,13 @@ public final class InspectCommand implements Callable<Integer> {
         }
     }
 
-    private String unusable(PageFormat pages, ScrapeFailure failure, List<LineFinding> findings) {
+    private String unusable(
+            PageFormat pages, ScrapeFailure failure, @Nullable String limit, List<LineFinding> findings) {
+        if (limit != null) {
+            boolean countsAll = failure == ScrapeFailure.TOO_MANY_SAMPLES && profile == null;
+            return PageSource.shown(place) + " cannot be used: " + failure.text(limit)
+                    + (countsAll ? "; with --profile, only the metrics that it reads count" : "");
+        }
         if (failure == ScrapeFailure.BAD_BODY
                 && !findings.isEmpty()
                 && findings.get(0).excerpt().stripLeading().matches("(?s)[{\\[].*")) {

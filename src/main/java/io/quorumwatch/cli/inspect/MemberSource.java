@@ -67,7 +67,9 @@ record MemberSource(
                 ? null
                 : switch (failure) {
                     case BAD_BODY, LINE_TOO_LONG, TOO_MANY_SAMPLES -> null;
-                    case BAD_STATUS, REDIRECT, TOO_LARGE -> "specify the full URL of its " + format.pageName();
+                    case BAD_STATUS, REDIRECT -> "specify the full URL of its " + format.pageName();
+                    case TOO_LARGE ->
+                        "check that this is the URL of its " + format.pageName() + ", or make the server send less";
                     case TLS, UNAUTHORIZED ->
                         "check the scheme; for a token or your own certificates, use check --live, or pipe the response to inspect -";
                     default -> "check the URL and that the member is running";

@@ -46,7 +46,9 @@ record ResponseReport(
             }
             return response.failure() != null
                     ? "failed: " + response.problem()
-                    : response.json().isMissingNode() ? "not JSON, so only the status can be read" : null;
+                    : response.json().isMissingNode()
+                            ? response.whyUnparsed().replaceFirst("^is ", "") + ", so only the status can be read"
+                            : null;
         }
     }
 

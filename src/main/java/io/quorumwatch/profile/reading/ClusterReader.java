@@ -30,6 +30,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
@@ -204,7 +205,10 @@ public final class ClusterReader implements LookReader {
             RequestFailure cause = other != null
                     ? RequestFailure.ofOtherProfile(other)
                     : RequestFailure.of(
-                            RequestFailure.Kind.BAD_RESPONSE, "the response to request " + notJson + " is not JSON");
+                            RequestFailure.Kind.BAD_RESPONSE,
+                            "the response to request " + notJson + " "
+                                    + Objects.requireNonNull(look.responses().get(notJson))
+                                            .whyUnparsed());
             return read(
                     Look.failed(look.watched(), look.member(), look.askedAt(), look.answeredAt(), cause, look.extra()));
         }

@@ -2,6 +2,7 @@ package io.quorumwatch.source.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.LimitText;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,14 +72,17 @@ final class FileSdParser {
                 for (JsonNode target : group.path("targets")) {
                     if (++seen > MOST_TARGETS) {
                         throw new UnusableException(
-                                DiscoveryFailure.TOO_LARGE, "more than " + MOST_TARGETS + " targets");
+                                DiscoveryFailure.TOO_LARGE,
+                                "more than the limit of " + LimitText.count(MOST_TARGETS) + " targets");
                     }
                     target(target, labels);
                 }
             } catch (BadGroup bad) {
                 tell(new DiscoveryProblem(source, DiscoveryFailure.BAD_GROUP, bad.what));
                 if (++seen > MOST_TARGETS) {
-                    throw new UnusableException(DiscoveryFailure.TOO_LARGE, "more than " + MOST_TARGETS + " groups");
+                    throw new UnusableException(
+                            DiscoveryFailure.TOO_LARGE,
+                            "more than the limit of " + LimitText.count(MOST_TARGETS) + " groups");
                 }
             }
         }

@@ -2,6 +2,7 @@ package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.LimitText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -122,7 +123,8 @@ final class FileSource {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] content = in.readNBytes(MOST_BYTES + 1);
             if (content.length > MOST_BYTES) {
-                throw new UnusableException(DiscoveryFailure.TOO_LARGE, "more than " + MOST_BYTES + " bytes");
+                throw new UnusableException(
+                        DiscoveryFailure.TOO_LARGE, "more than the limit of " + LimitText.bytes(MOST_BYTES));
             }
             return content;
         }

@@ -2,6 +2,7 @@ package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.internal.LimitText;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -47,7 +48,8 @@ final class MemberMerge {
                     problems.add(new DiscoveryProblem(
                             Urls.redact(address),
                             DiscoveryFailure.TOO_MANY_MEMBERS,
-                            "more than " + MOST_MEMBERS + " members"));
+                            "more than the limit of " + LimitText.count(MOST_MEMBERS)
+                                    + " members in a cluster with discovery"));
                     break;
                 } else {
                     take(member, addresses, pages);

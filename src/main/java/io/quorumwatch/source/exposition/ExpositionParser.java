@@ -1,6 +1,7 @@
 package io.quorumwatch.source.exposition;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.internal.LimitText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -165,6 +166,16 @@ public final class ExpositionParser implements PageParser {
         }
         finished = true;
         return new PageResult(failure, tally.page(failure == null ? reader.samples() : List.of()));
+    }
+
+    @Override
+    public @Nullable String exceededLimit() {
+        if (failure == ScrapeFailure.LINE_TOO_LONG) {
+            return "a line exceeds the limit of " + LimitText.bytes(limits.lineBytes());
+        }
+        return failure == ScrapeFailure.TOO_MANY_SAMPLES
+                ? "the metrics to be read exceed the limit of " + LimitText.count(limits.samples()) + " samples"
+                : null;
     }
 
     private boolean isOneCommentWithCarriageReturns() {

@@ -31,4 +31,9 @@ public interface PageParser {
 
     /** Ends the page; the parser then waits for {@link #reset}. */
     PageResult finish();
+
+    /** Describes the limit that made the current page fail, with its figure; null if none did. */
+    default @Nullable String exceededLimit() {
+        return null;
+    }
 }

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.async.ByteArrayFeeder;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.source.exposition.Labels;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
@@ -20,18 +22,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads JSON token by token as it arrives and makes samples of what its kind of page is wanted for; all else is passed over, so that a
  * page costs what is taken from it, however much else is in it. What nobody writes makes a page unreadable: names of more than
- * {@value #LONGEST_NAME} characters, things within things deeper than {@value #DEEPEST}, numbers of more than a thousand digits.
+ * {@value #LONGEST_NAME} characters, things within things deeper than {@value #JsonLimits.MAX_DEPTH}, numbers of more than a thousand digits.
  */
 public abstract class JsonPageParser implements PageParser {
 
-    private static final int DEEPEST = 100;
     private static final int LONGEST_NAME = 1000;
 
     private final JsonFactory json;
     private final int mostSamples;
 
     /** The field that is being read at each depth; null in an array. */
-    private final @Nullable String[] fields = new String[DEEPEST + 2];
+    private final @Nullable String[] fields = new String[JsonLimits.MAX_DEPTH + 2];
 
     private final List<Sample> samples = new ArrayList<>();
     private @Nullable JsonParser parser;
@@ -43,6 +44,7 @@ public abstract class JsonPageParser implements PageParser {
     private int earlier;
 
     private @Nullable ScrapeFailure failure;
+    private @Nullable String exceededLimit;
 
     /**
      * @param longestText the most characters of a text that is not unreadable
@@ -54,7 +56,7 @@ public abstract class JsonPageParser implements PageParser {
         json = JsonFactory.builder()
                 .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                 .streamReadConstraints(StreamReadConstraints.builder()
-                        .maxNestingDepth(DEEPEST)
+                        .maxNestingDepth(JsonLimits.MAX_DEPTH)
                         .maxNameLength(LONGEST_NAME)
                         .maxStringLength(longestText)
                         .build())
@@ -91,7 +93,9 @@ public abstract class JsonPageParser implements PageParser {
     /** Whether the page may give so many more samples; one that may not is given up. */
     protected final boolean hasRoomFor(int more) {
         if (samples.size() - earlier + more > mostSamples) {
-            failure = ScrapeFailure.TOO_MANY_SAMPLES;
+            exceed(
+                    ScrapeFailure.TOO_MANY_SAMPLES,
+                    "the response exceeds the limit of " + LimitText.count(mostSamples) + " values");
         }
         return failure == null;
     }
@@ -100,8 +104,20 @@ public abstract class JsonPageParser implements PageParser {
         failure = reason;
     }
 
+    /** Fails the page because of the described limit. */
+    protected final void exceed(ScrapeFailure reason, String limit) {
+        failure = reason;
+        exceededLimit = limit;
+    }
+
+    @Override
+    public final @Nullable String exceededLimit() {
+        return exceededLimit;
+    }
+
     @Override
     public void reset() {
+        exceededLimit = null;
         parser = null;
         samples.clear();
         depth = 0;
@@ -120,6 +136,8 @@ public abstract class JsonPageParser implements PageParser {
                 parser = reading;
                 ((ByteArrayFeeder) reading.getNonBlockingInputFeeder()).feedInput(chunk, from, to);
                 readAll(reading);
+            } catch (StreamConstraintsException tooMuch) {
+                exceed(ScrapeFailure.BAD_BODY, "the response " + JsonLimits.exceeded(tooMuch));
             } catch (IOException notJson) {
                 failure = ScrapeFailure.BAD_BODY;
             }

@@ -3,6 +3,7 @@ package io.quorumwatch.source.rpc;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.source.json.JsonPageParser;
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -128,7 +129,9 @@ public final class AnswerParser extends JsonPageParser {
             default -> readValue(from.getText());
         }
         if (held > MAX_HELD) {
-            fail(ScrapeFailure.TOO_LARGE);
+            exceed(
+                    ScrapeFailure.TOO_LARGE,
+                    "the values to be read exceed the limit of about " + LimitText.count(MAX_HELD) + " characters");
         }
     }
 

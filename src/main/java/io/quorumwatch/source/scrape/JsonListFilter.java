@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.source.json.JsonPageParser;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -62,7 +63,9 @@ public final class JsonListFilter extends JsonPageParser {
             readItem(token, from, list);
         }
         if (list.length() + (item == null ? 0 : item.length()) > JsonRequest.MAX_BODY_BYTES) {
-            fail(ScrapeFailure.TOO_LARGE);
+            exceed(
+                    ScrapeFailure.TOO_LARGE,
+                    "the kept items exceed the limit of " + LimitText.bytes(JsonRequest.MAX_BODY_BYTES));
         }
     }
 

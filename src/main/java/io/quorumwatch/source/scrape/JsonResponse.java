@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +10,8 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.util.ByteBufferBackedInputStream;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.internal.LimitText;
+import io.quorumwatch.source.json.JsonLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the HTTP status; 0 if there was no response
  * @param json a missing node if the request failed or the body is not JSON
  * @param failure why the response cannot be read; null if it can
- * @param explanation as {@link Look#explanation()}
+ * @param explanation as {@link Look#explanation()}; without a failure, the limit that kept the body from being parsed
  */
 public record JsonResponse(
         int status,
@@ -27,12 +30,10 @@ public record JsonResponse(
         @Nullable ScrapeFailure failure,
         @Nullable String explanation) {
 
-    private static final int MAX_DEPTH = 100;
-
     private static final ObjectReader READER = new ObjectMapper(JsonFactory.builder()
                     .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                     .streamReadConstraints(StreamReadConstraints.builder()
-                            .maxNestingDepth(MAX_DEPTH)
+                            .maxNestingDepth(JsonLimits.MAX_DEPTH)
                             .build())
                     .build())
             .reader()
@@ -46,6 +47,8 @@ public record JsonResponse(
     public static JsonResponse of(int status, ByteBuffer body) {
         try {
             return new JsonResponse(status, READER.readTree(new ByteBufferBackedInputStream(body.duplicate())), null);
+        } catch (StreamConstraintsException tooMuch) {
+            return new JsonResponse(status, MissingNode.getInstance(), null, JsonLimits.exceeded(tooMuch));
         } catch (IOException notJson) {
             return new JsonResponse(status, MissingNode.getInstance(), null);
         }
@@ -57,6 +60,15 @@ public record JsonResponse(
 
     /** Why the request failed, for people; null if it did not. */
     public @Nullable String problem() {
+        if (failure == ScrapeFailure.TOO_LARGE && status != 0) {
+            return failure.word() + ": the limit is " + LimitText.bytes(JsonRequest.MAX_BODY_BYTES) + ", and "
+                    + LimitText.bytes(JsonRequest.MAX_FILTERED_BYTES) + " before `keep` is applied";
+        }
         return failure == null ? null : status == 0 || status == 200 ? failure.word() : "status " + status;
+    }
+
+    /** Why a response without a failure has no JSON, as a predicate such as {@code is not JSON}. */
+    public String whyUnparsed() {
+        return failure == null && explanation != null ? explanation : "is not JSON";
     }
 }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.util.concurrent.FastThreadLocal;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.source.Gunzip;
 import io.quorumwatch.source.exposition.ExpositionParser;
 import io.quorumwatch.source.exposition.Page;
@@ -141,7 +142,13 @@ final class PageIntake implements AutoCloseable {
         boolean json = firstVisible == '{' || firstVisible == '[';
         return failure == ScrapeFailure.BAD_BODY && json && parser instanceof ExpositionParser
                 ? RequestFailure.of(failure).withDetail(PageFormat.JSON_INSTEAD_OF_METRICS)
-                : RequestFailure.of(failure);
+                : RequestFailure.of(failure).withDetail(exceededLimit());
+    }
+
+    private @Nullable String exceededLimit() {
+        return Math.max(arrived, unpacked) > mostBytes
+                ? "the response exceeds the limit of " + LimitText.bytes(mostBytes)
+                : parser.exceededLimit();
     }
 
     /** Hands out the page as it was written, unpacked; null where it is not kept. */

@@ -112,6 +112,20 @@ class InspectCommandTest {
                 .isEqualTo(ExitCode.USAGE);
     }
 
+    @Test
+    void onlyTheSamplesThatTheProfileReadsCountTowardsTheLimit() throws IOException {
+        String unread = "other 1\n".repeat(60_000);
+
+        Ended accepted = cli.run("inspect", write(unread + "up 1\n"), "--profile", profile());
+        assertThat(accepted.code()).isZero();
+        assertThat(accepted.out()).contains("found leads: 1");
+        assertThat(accepted.err()).contains("only those that the profile reads");
+
+        Ended refused = cli.run("inspect", write("up 1\n".repeat(60_000)), "--profile", profile());
+        assertThat(refused.code()).isOne();
+        assertThat(refused.err()).contains("the limit of 50,000 samples");
+    }
+
     private String profile() throws IOException {
         return Files.writeString(directory.resolve("fake.yaml"), """
                         roles: {all: [committee, aggregator], default: committee, voters: [committee], in-group: [committee]}
