@@ -125,7 +125,9 @@ final class Lab implements Callable<Integer> {
         Path directory = replayed != null ? replayed : stored;
         List<Plan> plans = List.of();
         try {
-            system = drills && name.equals("zipnet") ? new Zipnet(server()) : Systems.named(name, server());
+            // zipnet has no faults to score.
+            drills |= name.equals("zipnet");
+            system = name.equals("zipnet") ? new Zipnet(server()) : Systems.named(name, server());
             if (membership) {
                 List<String> scenarios = kinds == null ? MembershipLab.SCENARIOS : kinds;
                 require(MembershipLab.SCENARIOS.containsAll(scenarios), "the scenarios are " + MembershipLab.SCENARIOS);
