@@ -116,7 +116,8 @@ class ProfilesTest {
         assertThat(said.missing()).isEmpty();
         assertThat(said.found())
                 .extracting(ProfileReport.Finding::signal, ProfileReport.Finding::value)
-                .contains(tuple(Signal.COMMIT_INDEX, 91.0), tuple(Signal.SYNC_GAP, 0.0), tuple(Signal.UNREADY, 0.0));
+                .contains(
+                        tuple(Signal.COMMIT_INDEX, 600146.0), tuple(Signal.SYNC_GAP, 0.0), tuple(Signal.UNREADY, 0.0));
     }
 
     @Test

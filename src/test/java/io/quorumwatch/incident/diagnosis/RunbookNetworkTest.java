@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /** The network between members that answer, the start of a committee, the relay, and the watcher's own sight. */
 class RunbookNetworkTest {
 
-    // Seed 001, "Split-brain": "Check the network — split-brain persisting past self-heal is a partition."
     /** Who does not answer us could connect both sides, if both had a bond to it. */
     @Test
     void whoeverDoesNotAnswerHidesNoPartitionWhenOneSideOnlyIsBondedToIt() {
@@ -385,7 +384,6 @@ class RunbookNetworkTest {
                 .ranking()
                 .begins(SPLIT_AT_START, VERY_LIKELY)
                 .doesNotName(NETWORK_PARTITION, LINK_CUT)
-                // "As a last resort, SIGTERM the minority faction."
                 .advises(SPLIT_AT_START, "SIGTERM")
                 .doesNotKnow(SPLIT_AT_START, "whether rival leaders have met");
     }
@@ -420,7 +418,6 @@ class RunbookNetworkTest {
                 .doesNotName(SPLIT_AT_START, "attestation-refused");
     }
 
-    // "Symptom: … a server's log shows rival group leader detected"
     @Test
     void rivalsThatMetAtTheStartExplainRoundsThatNeverBegan() {
         Case.beginning(3)
@@ -803,7 +800,6 @@ class RunbookNetworkTest {
                 .doesNotName(SPLIT_AT_START);
     }
 
-    // "Discovery is slow": "nodes log Could not bootstrap the routing table and take minutes to find each other"
     @Test
     void membersThatAnswerEmptyAndCannotBootstrapDoNotReachTheirRelay() {
         Case.beginning(3)

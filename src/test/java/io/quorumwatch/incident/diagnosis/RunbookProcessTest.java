@@ -27,7 +27,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Processes: stopped, never there, frozen, starved, begun anew; and the aggregator's. */
 class RunbookProcessTest {
 
-    // Seed 001, "Committee quorum loss": "Restore the failed nodes."
     /** It was started again at another address, which the configuration does not know yet. */
     @Test
     void whomAllPeersHaveFoundAgainRunsSomewhereElse() {
@@ -64,7 +63,6 @@ class RunbookProcessTest {
                 .doesNotName(MEMBER_FROZEN, NETWORK_PARTITION);
     }
 
-    // "fewer than a majority of committee servers are reachable"
     @Test
     void severalStoppedMembersAreNamedTogetherAndInOrder() {
         Case.of(5)
@@ -695,7 +693,6 @@ class RunbookProcessTest {
                 .doesNotName(MEMBER_RESTARTED);
     }
 
-    // "Aggregator crash-loop. Symptom: aggregator exits or OOMs shortly after boot."
     @Test
     void anAggregatorThatStartsAgainAndAgainIsInACrashLoop() {
         Case.of(3)
@@ -712,7 +709,6 @@ class RunbookProcessTest {
                 .ranking()
                 .begins("aggregator-crash-loop", VERY_LIKELY, "aggregator")
                 .goesOn("aggregator-stopped", VERY_LIKELY, "aggregator")
-                // "lower client concurrency by splitting the publisher fleet", "tune the aggregator's stream buffer"
                 .advises("aggregator-crash-loop", "split the publishers")
                 .advises("aggregator-crash-loop", "stream buffer");
     }
@@ -743,7 +739,6 @@ class RunbookProcessTest {
                 .begins("aggregator-crash-loop", LIKELY, "aggregator");
     }
 
-    // "Stuck rounds: … aggregator is down" (seed 000, alert 1)
     @Test
     void aStoppedAggregatorStopsTheRounds() {
         Case.of(3)

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One member is expelled while it lives: seed 001, "TDX attestation expiry". */
 class RunbookTrustTest {
 
     private static final double FUTURE = Case.START.plusSeconds(86_400).getEpochSecond();
@@ -25,7 +24,6 @@ class RunbookTrustTest {
         return Case.of(3).splitsOffTheThirdFor(15);
     }
 
-    /** "committee rejects a previously-good peer with unauthorized; the peer re-bonds in a loop with the same outcome". */
     private static Case refused() {
         return expelled()
                 .logsAreRead()
@@ -36,7 +34,6 @@ class RunbookTrustTest {
                 .firesFor("m3", "attestation-refused");
     }
 
-    // "Quote exp elapsed."
     @Test
     void aTicketThatPeersSayRanOutHasExpired() {
         refused()
@@ -46,7 +43,6 @@ class RunbookTrustTest {
                 .knows("attestation-expired", "is refused as unauthorized by m1, m2")
                 .goesOn("attestation-refused", VERY_LIKELY, "m3")
                 .doesNotName(NETWORK_PARTITION, "image-mismatch")
-                // "Fix: restart the peer", "check the TDX host's attestation service reachability"
                 .advises("attestation-expired", "restart m3")
                 .advises("attestation-expired", "attestation service");
     }
@@ -78,7 +74,6 @@ class RunbookTrustTest {
                 .knows(WRONG_GROUP, "m3 is in group elsewhere, the others are in group 5d0c91e7a2");
     }
 
-    // "On the peer side, logs mention an expired quote."
     @Test
     void aQuoteThatTheMemberItselfCallsExpiredHasExpired() {
         refused().logs("m3", EventKind.QUOTE_EXPIRED).ranking().begins("attestation-expired", VERY_LIKELY, "m3");
@@ -224,7 +219,6 @@ class RunbookTrustTest {
         refused().bonds(2, "m1", "m2", "m3").passes(2).ranking().doesNotName("attestation-refused");
     }
 
-    // "Clock skew between the peer and the committee."
     @Test
     void aClockThatALogCallsOffIsSkewedEvenWhereTheTicketLooksExpired() {
         refused()
@@ -233,11 +227,9 @@ class RunbookTrustTest {
                 .ranking()
                 .begins("clock-skew", VERY_LIKELY, "m3")
                 .goesOn("attestation-expired", POSSIBLE, "m3")
-                // "Fix: NTP on both sides."
                 .advises("clock-skew", "its peers with `chronyc");
     }
 
-    // "The committee rejects a quote whose exp has already passed in its local clock."
     @Test
     void aTicketThatPeersCallExpiredBeforeItIsShowsThatClocksDiffer() {
         refused()
@@ -250,7 +242,6 @@ class RunbookTrustTest {
                 .doesNotName("attestation-expired");
     }
 
-    // "MR_TD mismatch. The peer is running a different image than the committee expects."
     @Test
     void measurementsThatDifferAreAnotherImage() {
         refused()
@@ -258,7 +249,6 @@ class RunbookTrustTest {
                 .ranking()
                 .begins("image-mismatch", VERY_LIKELY, "m3")
                 .goesOn("attestation-expired", POSSIBLE, "m3")
-                // "Fix: re-build the peer image from the current release"
                 .advises("image-mismatch", "release");
     }
 

@@ -15,10 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What a committee lacks to do its work, and what the runbook has no cause for: seed 001, "Stuck rounds" and "When to escalate". */
 class RunbookWorkTest {
 
-    // "Fewer active clients than ZIPNET_MIN_PARTICIPANTS. The leader won't open a round until this threshold is met."
     @Test
     void aRegistryThatHoldsFewerClientsThanARoundNeedsLacksClients() {
         Case.with(3, Map.of("min-participants", 4L))
@@ -28,7 +26,6 @@ class RunbookWorkTest {
                 .ranking()
                 .begins("clients-absent", LIKELY)
                 .knows("clients-absent", "the client registry holds 2, a round needs 4")
-                // "Check: zipnet_client_registry_size on any committee server."
                 .advises("clients-absent", "zipnet_client_registry_size")
                 .advises("clients-absent", "start clients");
     }
@@ -118,8 +115,6 @@ class RunbookWorkTest {
                 .doesNotKnow("clients-absent", "how many clients are registered");
     }
 
-    // "Client bundles have not replicated to the committee. Clients have connected but their bundles haven't landed in
-    // ClientRegistry"
     @Test
     void aRegistryThatLacksSomeClientsMayBeWhyRoundsAreStuck() {
         Case.with(3, Map.of("expected-clients", 12L))
@@ -129,7 +124,6 @@ class RunbookWorkTest {
                 .ranking()
                 .begins("clients-absent", POSSIBLE)
                 .doesNotKnow("clients-absent", "whether rounds need the unregistered clients")
-                // "ensure the aggregator is reachable from every client"
                 .advises("clients-absent", "reach the aggregator");
     }
 
@@ -153,7 +147,6 @@ class RunbookWorkTest {
         return new StepRenderer(cluster.file(), cluster.now()).render(step).text();
     }
 
-    // "One or more server bundles missing from ServerRegistry. A committee server failed to self-publish."
     @Test
     void aServerBundleThatIsMissingOfAMemberThatRunsNeedsARestart() {
         Case.of(3)
@@ -176,8 +169,6 @@ class RunbookWorkTest {
                 .begins(MEMBER_STOPPED, VERY_LIKELY, "m2");
     }
 
-    // "Committee has no leader. Raft election has not settled (yet, or ever). … If persistent, suspect … a full network
-    // partition."
     @Test
     void aCommitteeWithoutALeaderAndWithoutBondsIsFullyParted() {
         Case.of(3)
@@ -288,7 +279,6 @@ class RunbookWorkTest {
                 .advises("network-slow", "mtr");
     }
 
-    // "When to escalate: Unknown log messages containing committed or reverted …"
     @Test
     void anEscalationIsItsOwnCause() {
         Case.of(3).logsAreRead().fires("escalation").ranking().begins("escalation", LIKELY);

@@ -37,7 +37,7 @@ class HealthParserTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 100_000})
-    void aRealReportIsReadWhereverItsChunksEnd(int chunk) throws IOException {
+    void aReportOfTheLabIsReadWhereverItsChunksEnd(int chunk) throws IOException {
         PageResult result =
                 read(Files.readString(Path.of("src/test/resources/pages/zksync-external-node.json")), chunk);
 
@@ -46,11 +46,10 @@ class HealthParserTest {
                 .contains(
                         "health_status{status=\"ready\"} 1.0",
                         "health_status{component=\"sync_state\",status=\"ready\"} 1.0",
-                        "health_detail{component=\"sync_state\",detail=\"local_block\"} 91.0",
-                        "health_detail{component=\"sync_state\",detail=\"is_synced\"} 1.0")
-                .noneMatch(sample -> sample.contains("root_hash"));
+                        "health_detail{component=\"sync_state\",detail=\"local_block\"} 600146.0")
+                .noneMatch(sample -> sample.contains("main_loop"));
         assertThat(result.page().samples().stream().filter(each -> each.name().equals(HealthParser.STATUS)))
-                .hasSize(13);
+                .hasSize(11);
     }
 
     @Test

@@ -21,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** "If multiple instances on the same universe are misbehaving at once, something is wrong at the universe level" (seed 001). */
 class UniversePanelTest {
 
     private static final Instant BEGIN = Instant.parse("2026-01-01T00:00:00Z");
