@@ -32,6 +32,7 @@ import io.quorumwatch.replay.RestartWording;
 import io.quorumwatch.replay.ServicePromises;
 import io.quorumwatch.replay.StepPromise;
 import io.quorumwatch.replay.UsableMemberPromise;
+import io.quorumwatch.testing.RecordingIndex;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -75,6 +77,8 @@ class IncidentPromisesTest {
     private static final MessageScore SCORE = new MessageScore();
 
     private static final CauseScore CAUSES = new CauseScore();
+
+    private static final AtomicInteger WITH_WRITES = new AtomicInteger();
 
     private static CheckedReplays replays;
 
@@ -108,8 +112,10 @@ class IncidentPromisesTest {
     @AfterAll
     static void oneFaultGetsFewMessagesAndTheRightCause() {
         if (System.getProperty("recordings") == null && System.getenv("RECORDINGS") == null) {
-            SCORE.verify();
-            CAUSES.verify();
+            int trials = RecordingIndex.countWith("truth.json");
+            assertThat(WITH_WRITES).hasValue(trials + RecordingIndex.countWith("writes.csv"));
+            SCORE.verify(trials);
+            CAUSES.verify(trials);
         }
     }
 
@@ -198,7 +204,9 @@ class IncidentPromisesTest {
         checkRestarts();
         assertThat(scraped).isNotEmpty();
         DataLossPromiseTest.checkRecording(recording, fired);
-        promises.verify();
+        if (promises.verify()) {
+            WITH_WRITES.incrementAndGet();
+        }
         CAUSES.add(recording, incidents);
         pinned.verify(recording);
         SCORE.add(recording, messages.verify());

@@ -27,6 +27,7 @@ public final class CauseScore {
             "snapshot-transfer", Set.of("member-stopped"),
             "storage-slow", Set.of("primary-node-count-stale"));
 
+    private int trials;
     private int faults;
     private int proven;
     private int guessed;
@@ -39,6 +40,7 @@ public final class CauseScore {
         if (!Files.exists(recording.resolve(Truth.FILE)) || !Systems.names().contains(system)) {
             return;
         }
+        trials++;
         Truth truth = new ObjectMapper().readValue(recording.resolve(Truth.FILE).toFile(), Truth.class);
         Expectations expected = Systems.named(system, Path.of(system));
         long until =
@@ -91,7 +93,8 @@ public final class CauseScore {
         return !kind.matches("idle|healthy|leader-transfer|restart-loop|rolling-restart.*");
     }
 
-    public synchronized void verify() {
+    public synchronized void verify(int expectedTrials) {
+        assertThat(trials).as("trials read").isEqualTo(expectedTrials);
         String figures = "%d single faults: %d with a proven cause; %d of %d guesses right; wrong: %s"
                 .formatted(faults, proven, guessed - wrongGuesses.size(), guessed, wrongGuesses);
         System.out.println(figures);

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
+import io.quorumwatch.lab.score.Truth;
+import io.quorumwatch.testing.RecordingIndex;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -79,5 +82,12 @@ class LabRecordingsTest {
         Score score = TrialFiles.score(LOSSY, new Etcd(Path.of("etcd")), true);
         assertThat(score.cause()).isIn("network-slow of m0", "link-flapping of m0->m2");
         assertThat(score.misses()).allMatch(miss -> miss.check() == Score.Check.MEMBER);
+    }
+
+    @Test
+    @DisabledIfSystemProperty(named = "recordings", matches = ".*")
+    void everyTrialIsScored() throws IOException {
+        int withLossy = trials().size() + trialsOfOtherSystems().size() + 1;
+        assertThat(withLossy).isEqualTo(RecordingIndex.countWith(Truth.FILE));
     }
 }

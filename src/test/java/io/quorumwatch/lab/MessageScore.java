@@ -16,12 +16,14 @@ import java.util.List;
 public final class MessageScore {
 
     private final List<Integer> counts = new ArrayList<>();
+    private int trials;
 
     /** Ignores a recording that is no such trial. A restart by the lab is a second fault, and ends the count. */
     public synchronized void add(Path recording, List<Incident> messages) throws IOException {
         if (!Files.exists(recording.resolve(Truth.FILE))) {
             return;
         }
+        trials++;
         Truth truth = new ObjectMapper().readValue(recording.resolve(Truth.FILE).toFile(), Truth.class);
         long until = truth.restarts().stream()
                 .mapToLong(Truth.Restart::stoppedAt)
@@ -37,7 +39,8 @@ public final class MessageScore {
         counts.add(sent.size() + (sent.get(sent.size() - 1).resolved() ? 0 : 1));
     }
 
-    public synchronized void verify() {
+    public synchronized void verify(int expectedTrials) {
+        assertThat(trials).as("trials read").isEqualTo(expectedTrials);
         Collections.sort(counts);
         int median = counts.get(counts.size() / 2);
         String figures = "%d single faults: median %d messages, maximum %d"

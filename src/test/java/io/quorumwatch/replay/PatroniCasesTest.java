@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Recordings of real two-node Patroni clusters. Most of those under {@code findings} have no responses of /config and /liveness. */
+/** Recordings of real two-node Patroni clusters. Most of those without ground truth have no responses of /config and /liveness. */
 @Tag("simulation")
 class PatroniCasesTest {
 

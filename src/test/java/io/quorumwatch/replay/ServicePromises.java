@@ -13,9 +13,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -36,6 +37,7 @@ public final class ServicePromises {
     private final NavigableMap<Long, HealthStatus> health = new TreeMap<>();
     private final NavigableMap<Long, Boolean> calledOutage = new TreeMap<>();
     private Duration election = Duration.ZERO;
+    private long lastStateAt;
 
     public ServicePromises(Path recording) {
         this.recording = recording;
@@ -47,6 +49,7 @@ public final class ServicePromises {
 
     public void add(ClusterState state) {
         election = state.plan().electionAllowance();
+        lastStateAt = state.reading().answeredAt().toEpochMilli();
     }
 
     public void add(Incident incident) {
@@ -55,23 +58,38 @@ public final class ServicePromises {
                 incident.at().toEpochMilli(), impact != null && impact.service() == Impact.Service.NOT_SERVING);
     }
 
-    public void verify() throws IOException {
-        if (Files.exists(recording.resolve(Truth.FILE))) {
-            verifyWrites(JSON.readValue(recording.resolve(Truth.FILE).toFile(), Truth.class));
-        }
+    /** Returns whether the recording has a client's writes to compare health with. */
+    public boolean verify() throws IOException {
         if (Files.exists(recording.resolve("faults.jsonl"))) {
             verifyPartitions();
         }
+        if (Files.exists(recording.resolve(Truth.FILE))) {
+            Truth truth = JSON.readValue(recording.resolve(Truth.FILE).toFile(), Truth.class);
+            verifyWrites(truth.writes(), truth.injectedAt(), truth.endedAt());
+            return true;
+        }
+        if (Files.exists(recording.resolve(RecordedWrites.FILE))) {
+            Map<String, List<Truth.Write>> writes =
+                    RecordedWrites.read(recording, Instant.ofEpochMilli(health.firstKey()));
+            // The client may have gone on after the last scrape.
+            assertThat(between(all(writes), health.firstKey(), lastStateAt))
+                    .as("writes during %s", recording)
+                    .isNotEmpty();
+            verifyWrites(writes, health.firstKey(), lastStateAt);
+            return true;
+        }
+        return false;
     }
 
-    private void verifyWrites(Truth truth) {
-        List<Truth.Write> writes = truth.writes().values().stream()
-                .flatMap(List::stream)
-                .sorted(Comparator.comparingLong(Truth.Write::at))
-                .toList();
+    private static List<Truth.Write> all(Map<String, List<Truth.Write>> byMember) {
+        return byMember.values().stream().flatMap(List::stream).toList();
+    }
+
+    private void verifyWrites(Map<String, List<Truth.Write>> byMember, long from, long until) {
+        List<Truth.Write> writes = all(byMember);
         List<String> violations = new ArrayList<>();
-        for (long at = truth.injectedAt(); at < truth.endedAt() - SAMPLING_MILLIS; at += 1000) {
-            String time = "%+d s: ".formatted((at - truth.injectedAt()) / 1000);
+        for (long at = from; at < until - SAMPLING_MILLIS; at += 1000) {
+            String time = "%+d s: ".formatted((at - from) / 1000);
             if (isHealthy(at) && allFail(writes, at - DETECTION_MILLIS - election.toMillis(), at + SAMPLING_MILLIS)) {
                 violations.add(time + "200 long after the last successful write");
             }
@@ -80,15 +98,15 @@ public final class ServicePromises {
             }
             if (calledOutage.floorKey(at) != null
                     && calledOutage.floorEntry(at).getValue()
-                    && oneMemberServes(truth, at)) {
+                    && oneMemberServes(byMember, at)) {
                 violations.add(time + "called not serving while writes succeed");
             }
         }
         assertThat(violations).as("%s", recording).isEmpty();
     }
 
-    private static boolean oneMemberServes(Truth truth, long at) {
-        return truth.writes().values().stream()
+    private static boolean oneMemberServes(Map<String, List<Truth.Write>> byMember, long at) {
+        return byMember.values().stream()
                 .map(writes -> between(writes, at - RECOVERY_MILLIS, at + SAMPLING_MILLIS))
                 .anyMatch(period -> !period.isEmpty() && period.stream().allMatch(Truth.Write::ok));
     }
