@@ -341,6 +341,16 @@
 
   <build>
     <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
+    <testResources>
+      <testResource>
+        <directory>src/test/resources</directory>
+        <!-- Tests read these thousands of files where they are. -->
+        <excludes>
+          <exclude>recordings/**</exclude>
+          <exclude>golden/*/*.txt</exclude>
+        </excludes>
+      </testResource>
+    </testResources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -17,12 +17,14 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that is short of CPU pages once for itself, and not for each cluster whose scrapes it skips. */
+@Tag("simulation")
 class AgentDelayTest {
 
     private static final String BLIND = "watcher-blind";

@@ -22,11 +22,13 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** An acknowledgement stops reminders and nothing else. Each history also runs in a second world, in which nobody acknowledges. */
+@Tag("simulation")
 class AcknowledgementTest {
 
     private static final int PERIOD_SECONDS = 60;

@@ -19,11 +19,13 @@ import io.quorumwatch.notify.ModelReceiver.Message;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which changes of an incident or of the configuration reach which receiver. */
+@Tag("simulation")
 class AlertChangesTest {
 
     private final Simulation world = new Simulation(1, "kv", "lab");

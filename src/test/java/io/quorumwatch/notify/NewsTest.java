@@ -23,9 +23,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What people read in the course of a fault. */
+@Tag("simulation")
 class NewsTest {
 
     private final Simulation world = new Simulation(1, "kv");

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people hear of restarts and reboots, and of the faults that look like them at first. */
+@Tag("simulation")
 class RoutineWorkTest {
 
     private static final List<String> MEMBERS = List.of("m0", "m1", "m2");

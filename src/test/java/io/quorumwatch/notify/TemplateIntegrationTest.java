@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -73,6 +74,7 @@ class TemplateIntegrationTest {
 
     @ParameterizedTest
     @FieldSource("PRESETS")
+    @Tag("simulation")
     void staysWithinItsLimitsAndKeepsForeignTextOutOfMarkup(String preset) throws Exception {
         TemplateIntegration integration = preset(preset);
         for (String piece : MARKUP) {

@@ -16,10 +16,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replays recordings of three real Vault 2.0.1 nodes against the example profile. */
+@Tag("simulation")
 class VaultProfileTest {
 
     private static final Path RECORDINGS = Path.of("src/test/resources/recordings/vault");

@@ -57,6 +57,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,6 +69,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * without scrapes. Readings, events, doubts and refreshes are checked on a whole agent with mock members.
  */
 @ExtendWith(VertxExtension.class)
+@Tag("simulation")
 class AddressPromisesVertxTest {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);

@@ -12,11 +12,13 @@ import io.quorumwatch.replay.StarCluster.Fault;
 import io.quorumwatch.replay.StarCluster.Member;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The durations of an incident are those that the clients of a modelled cluster felt. */
+@Tag("simulation")
 class DowntimeTest {
 
     private StarCluster cluster = start(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * An etcd follower is cut off, as when its name moves to another address, and its connections return one at a time. The peer gauges show
  * every link as up throughout.
  */
+@Tag("simulation")
 class HalfRestoredLinkTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final int LEADER = 0;

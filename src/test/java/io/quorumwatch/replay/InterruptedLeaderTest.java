@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A primary whose server crashes and recovers keeps its office, while all replicas lose it for a moment. */
+@Tag("simulation")
 class InterruptedLeaderTest {
 
     @Test

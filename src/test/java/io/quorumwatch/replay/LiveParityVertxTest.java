@@ -13,10 +13,12 @@ import io.quorumwatch.testing.Recording;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same readings give the same verdicts, incidents and health on the event bus and in a replay. */
+@Tag("simulation")
 class LiveParityVertxTest {
 
     @ParameterizedTest

@@ -21,9 +21,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whole incidents from modelled readings, for situations that have no recording. */
+@Tag("simulation")
 class ModelledIncidentsTest {
 
     private static final List<String> MEMBERS = List.of("m0", "m1", "m2");

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Faults that only a restart ends. The zipnet faults begin near second 15, and last until the recording ends. */
+@Tag("simulation")
 class OnlyRemedyTest {
 
     @ParameterizedTest

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restarts of the primary, on made-up responses that follow the timeline of a rollout on Kubernetes. */
+@Tag("simulation")
 class PatroniFailoverTest {
 
     private static final String PRIMARY = "'state': 'running', 'role': 'primary', 'xlog': {'location': 9}";

@@ -7,9 +7,11 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import java.time.Instant;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A server that was stopped and now responds with 403 is running. */
+@Tag("simulation")
 class RejectingServerTest {
 
     private static List<Incident> reportsSince(Replayed run, String time) {

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The cluster's own member list says who belongs, whatever the agent's configuration says. */
+@Tag("simulation")
 class RosterTest {
 
     @Test

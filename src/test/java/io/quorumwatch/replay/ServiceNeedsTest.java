@@ -6,9 +6,11 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Systems whose service is not a Raft majority. */
+@Tag("simulation")
 class ServiceNeedsTest {
 
     @Test

@@ -16,12 +16,14 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Modelled responses of OpenBao, or Vault before 1.19, to an agent without a token. Node 0 leads, and the first nodes vote. */
+@Tag("simulation")
 class VaultVariantsTest {
 
     private static final class Cluster {

@@ -17,11 +17,13 @@ import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Planned changes of a zipnet committee. UPDATE_DOCS=1 rewrites the examples of the manual. */
+@Tag("simulation")
 class ZipnetChangesTest {
 
     private static final String NEW_IDENTITY = "recordings/zipnet/lower-minimum-then-new-identity";

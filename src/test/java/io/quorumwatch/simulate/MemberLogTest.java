@@ -30,9 +30,11 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The lines of simulated members are those of real ones. */
+@Tag("simulation")
 class MemberLogTest {
 
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");

@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** How a failing write check is weighed, on readings of a model in which m0 leads and has no other symptom. */
+@Tag("simulation")
 class CheckHistoryTest {
 
     private static final Profiles PROFILES = Profiles.load();

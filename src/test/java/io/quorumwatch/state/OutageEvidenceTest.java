@@ -29,11 +29,13 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The promise: a member is "not serving" only on evidence about the server, and any other lasting failure fires a condition. */
+@Tag("simulation")
 class OutageEvidenceTest {
 
     private static final List<String> PROFILES = List.of("etcd", "vault", "consul", "nomad", "zookeeper", "patroni");

@@ -24,10 +24,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The promises of member readiness, over seeded histories of a modelled etcd cluster whose clients are the ground truth. */
+@Tag("simulation")
 class ServingPropertyTest {
 
     private static final Profiles PROFILES = Profiles.load();

@@ -11,10 +11,12 @@ import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The blind spots at the end of recordings of real etcd clusters. */
+@Tag("simulation")
 class MembershipBlindSpotsTest {
 
     @ParameterizedTest

@@ -10,8 +10,10 @@ import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulation")
 class PeerCertificateBlindSpotsTest {
 
     @Test

@@ -17,12 +17,14 @@ import io.quorumwatch.testing.Looks;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Probe responses and edge cases of the outage rules, on generated input. */
+@Tag("simulation")
 class EtcdOutageRulesTest {
 
     private static final String REVISION = "etcd_debugging_mvcc_current_revision ";

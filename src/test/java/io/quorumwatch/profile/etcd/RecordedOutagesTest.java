@@ -13,11 +13,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outages recorded on real etcd without probes, so that only the metrics fallbacks can find them. */
+@Tag("simulation")
 class RecordedOutagesTest {
 
     private static final int ALL = 3600;

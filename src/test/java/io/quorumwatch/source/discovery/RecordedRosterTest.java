@@ -11,9 +11,11 @@ import io.quorumwatch.replay.RecordedScrapes;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The members that {@code member-list} watches after the scrapes of real servers. */
+@Tag("simulation")
 class RecordedRosterTest {
 
     private static List<MemberConfig> watchedAfter(String recording, String more) throws Exception {

@@ -17,8 +17,10 @@ import io.quorumwatch.judge.Scene;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("simulation")
 class BondRulesTest {
 
     private final Scene scene = Scene.committee(5);

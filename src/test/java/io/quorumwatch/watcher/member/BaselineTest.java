@@ -12,9 +12,11 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.judge.Scene;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The documents' table of what is usual, and starts that logs tell of. */
+@Tag("simulation")
 class BaselineTest {
 
     private final Scene scene = Scene.committee(3, Map.of("broadcast-bytes", 16384L, "expected-clients", 12L));

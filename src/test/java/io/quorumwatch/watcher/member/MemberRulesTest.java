@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MemberRulesTest {
@@ -338,6 +339,7 @@ class MemberRulesTest {
     }
 
     @Test
+    @Tag("simulation")
     void rollingRestartsInAnyOrderAreNoCrashLoopButRepeatedExitsAfterThemAre() {
         for (int seed = 0; seed < 25; seed++) {
             Random random = new Random(seed);
