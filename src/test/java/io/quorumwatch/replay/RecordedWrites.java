@@ -15,7 +15,8 @@ import java.util.TreeMap;
 
 /**
  * Reads {@code writes.csv}, the results of a client that wrote during a recording. It has either one line per write, as {@code
- * EPOCH_SECONDS,MEMBER,ok|ERROR,SECONDS_TAKEN}, or the header {@code time,succeeded,failed} and counts by second in UTC.
+ * EPOCH_SECONDS,MEMBER,ok|ERROR,SECONDS_TAKEN}, or the header {@code time,succeeded,failed} and counts by second in UTC. The first form may
+ * begin with {@code # ignore-before EPOCH_SECONDS REASON}, for a fault that the recording cannot show.
  */
 final class RecordedWrites {
 
@@ -35,8 +36,16 @@ final class RecordedWrites {
 
     private static Map<String, List<Write>> listed(List<String> lines) {
         Map<String, List<Write>> writes = new TreeMap<>();
+        long ignoreBefore = 0;
         for (String line : lines) {
+            if (line.startsWith("# ignore-before ")) {
+                ignoreBefore = Long.parseLong(line.split(" ", -1)[2]);
+                continue;
+            }
             String[] fields = line.split(",", -1);
+            if (Double.parseDouble(fields[0]) < ignoreBefore) {
+                continue;
+            }
             boolean ok = fields[2].equals("ok");
             double seconds = Double.parseDouble(fields[0]) + (ok ? Double.parseDouble(fields[3]) : 0);
             writes.computeIfAbsent(fields[1], member -> new ArrayList<>()).add(new Write((long) (seconds * 1000), ok));
