@@ -103,6 +103,8 @@ class RecipesIT {
 
     private ChildProcess startNginx(String site) throws IOException {
         Path file = Files.writeString(directory.resolve("nginx.conf"), """
+                # Ignored unless the test runs as root, whose nginx would give the directory to another user.
+                user root;
                 daemon off;
                 master_process off;
                 pid nginx.pid;
