@@ -23,6 +23,10 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
             Condition.NO_SERVING_MEMBER.key(),
             Condition.WATCHER_BLIND.key());
 
+    /** Clients fail in these, and may also have lost data. */
+    private static final Set<String> LOST_HISTORY =
+            Set.of(Condition.HISTORY_REWRITTEN.key(), Condition.HISTORY_DIVERGING.key(), Condition.HISTORY_LOST.key());
+
     public static HealthPolicy of(WatchPlan plan) {
         return new HealthPolicy(plan.catalogue(), plan.cluster().options().notReadyOnPage());
     }
@@ -53,13 +57,14 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
 
     /** Whether this is an outage even while members serve. A rule can state in its evidence that this occurrence is harmless. */
     public boolean addsOutage(Verdict verdict) {
-        // The recovery period only prevents flapping: it outlasts neither a mere doubt nor a new commit or round.
-        boolean thawed = (Condition.COMMIT_FROZEN.isOf(verdict)
-                        || Condition.ROUND_STALL.isOf(verdict)
-                        || catalogue.availability(verdict.condition()) == Availability.UNKNOWN)
-                && verdict.evidence().containsKey(Figures.RECOVERING);
+        // The recovery period only prevents flapping. It holds a risk to data, but outlasts neither an outage nor a
+        // mere doubt.
+        boolean ended = verdict.recovering()
+                && !LOST_HISTORY.contains(verdict.condition())
+                && (stopsService(verdict.condition())
+                        || catalogue.availability(verdict.condition()) == Availability.UNKNOWN);
         return affectsAvailability(verdict.condition())
-                && !thawed
+                && !ended
                 && !explainsService(verdict.condition())
                 && !Objects.equals(verdict.evidence().get(Figures.CLUSTER_SERVING), true);
     }
