@@ -23,6 +23,15 @@ charts:
   scan-delay: {title: Message scan delay, signal: messages-unread, unit: seconds}
   head-age: {title: Age of the latest block, signal: head-age, unit: seconds}
 questions:
+  members:
+    ask: Are all nodes healthy?
+    proof: members
+    also: [safe-head-stale, finalized-head-stale]
+    figures: ["{members-serving} working"]
+  chains:
+    ask: Does every chain advance?
+    conditions: [chain-stalled, safe-head-stale, node-forked]
+    also: [finalized-head-stale, finality-violated, node-catching-up]
   scan:
     ask: Is every block checked?
     conditions: [messages-unread, blocks-unchecked]
@@ -31,7 +40,7 @@ questions:
     ask: Are all cross-chain messages valid?
     conditions: [message-invalid, cross-safety-violated]
     given: scan
-    also: [message-undeclared, message-unverified, safe-message-unverified, nodes-disagree]
+    also: [message-undeclared, transactions-missing, message-unverified, safe-message-unverified, nodes-disagree]
     figures: ["at most {messages-open} unsettled per chain"]
 headlines:
   message-invalid.ended: "chain {chain-id} executed an invalid cross-chain message, and block {replaced-block} was replaced"
@@ -42,6 +51,9 @@ group-signals:
   head-age: [*rpc]
   chain-head-age: [*rpc]
   sync-gap: [*rpc]
+  peer-gap: [*rpc]
+  catch-up-blocks: [*rpc]
+  forked: [*rpc]
   head-regression: [*rpc]
   safe-head-age: [*rpc]
   finalized-head-age: [*rpc]
@@ -104,9 +116,32 @@ rules:
     availability: not_ready
     summary: "{member} has no new blocks"
     description: "No node of its chain has a block from the last {head-age-seconds} seconds. The sequencer has stopped, or the nodes are not syncing."
+    blind-spot: "While its nodes catch up, they do not show whether the chain has new blocks. Add another node of that chain."
+  node-catching-up:
+    concern: member
+    value: catch-up-blocks
+    above: sync-gap-blocks
+    for: {warning: 0s, page: 15m, clear-after: 5s}
+    summary: "{member} fell behind its chain and is catching up"
+    description: "It went back or was away, and lacks more than {sync-gap-blocks} blocks. Its clients get old data until it has them."
+    explains: [node-behind, endpoint-inconsistent, messages-unread, member-unstable]
+    remedy: "Keep clients off {member} until it has caught up. Its log from before the gap shows why it fell behind."
+    action: [{run: divert-clients}, {inspect: log}]
+  # A reorg reaches the nodes at different times.
+  node-forked:
+    concern: member
+    value: forked
+    above: 0
+    for: {warning: 30s, clear-after: 10s}
+    worsened-by-restart: none
+    summary: "{member} is on a different fork than another node of its chain"
+    description: "The two nodes have different blocks at the same height. Either of them may be wrong."
+    explains: [node-behind]
+    remedy: "Compare the latest block's hash on {member} with an independent node, and resync each node that differs."
+    action: {inspect: data, of: all}
   node-behind:
     concern: member
-    value: sync-gap
+    value: peer-gap
     above: sync-gap-blocks
     summary: "{member} is behind another node of its chain"
     description: "It trails by more than {sync-gap-blocks} blocks. Messages are checked against the other node."

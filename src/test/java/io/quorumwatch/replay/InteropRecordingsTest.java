@@ -19,7 +19,7 @@ class InteropRecordingsTest {
     void aNodeThatRestartsFarBehindStallsItsChainAndPages() {
         Replayed replay = Replayed.of("recordings/interop/stall-after-kill");
 
-        assertThat(replay.healthBetween(27, 90)).containsOnly(HealthStatus.NOT_READY);
+        assertThat(replay.healthBetween(38, 85)).containsOnly(HealthStatus.NOT_READY);
         assertThat(replay.incidentAt(90).severity()).isEqualTo(Severity.PAGE);
     }
 
@@ -45,5 +45,18 @@ class InteropRecordingsTest {
                         .firstCause()
                         .next())
                 .contains("add op-geth to", "--http.vhosts");
+    }
+
+    /** Mock nodes. The only node of one chain is killed, returns 450 blocks back, and catches up in 100 s. */
+    @Test
+    void aNodeThatCatchesUpIsNoOutageOfItsChain() {
+        Replayed replay = Replayed.of("recordings/interop/unclean-restart");
+        double back = replay.secondOf(replay.firstFiring("node-catching-up").at());
+
+        assertThat(replay.firstFiring("node-catching-up").subject()).isEqualTo("op-1");
+        assertThat(replay.firstFiring("node-catching-up").text("says")).startsWith("went back 4");
+        assertThat(replay.fired()).doesNotContain("chain-stalled", "cluster-not-ready");
+        assertThat(replay.healthBetween(back - 25, back + 120)).allMatch(HealthStatus::healthy);
+        assertThat(replay.incidents()).noneMatch(incident -> incident.severity().pages());
     }
 }

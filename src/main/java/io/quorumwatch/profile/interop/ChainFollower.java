@@ -38,6 +38,7 @@ final class ChainFollower {
     final BlockTag finalized = new BlockTag(Calls.FINALIZED);
     final MessageTable messages = new MessageTable();
     final RecentHeads recentHeads = new RecentHeads();
+    final CatchUp catchUp = new CatchUp();
     final FinalityDispute dispute = new FinalityDispute();
 
     private final BlockScanner scanner = new BlockScanner(coverage, heads, history, this::found);
@@ -168,6 +169,7 @@ final class ChainFollower {
         latest = head;
         pollsSinceIdentified++;
         recentHeads.accept(head, time);
+        catchUp.accept(head, time);
         // A jump may mean that the address now leads to another chain.
         identified &= Math.abs(head.number() - heads.height()) <= MAX_JUMP;
         if (identified) {

@@ -68,6 +68,14 @@ final class ChainRegistry {
                 node, Objects.requireNonNullElse(node.recentHeads.newest(), own), other -> other.recentHeads.newest());
     }
 
+    /** Whether a node of the same chain is catching up, so that old heads do not show that the chain has stopped. */
+    boolean isCatchingUp(ChainFollower node) {
+        return all().stream()
+                .filter(other -> other.equals(node)
+                        || (node.chainId() != null && Objects.equals(other.chainId(), node.chainId())))
+                .anyMatch(other -> other.catchUp.hidesChain());
+    }
+
     private Block newest(ChainFollower node, Block own, Function<ChainFollower, @Nullable Block> head) {
         return all().stream()
                 .filter(other -> other.isIdentified() && Objects.equals(other.chainId(), node.chainId()))

@@ -105,6 +105,7 @@ record ChainSummary(ChainFollower chain, ChainRegistry chains, long now) {
         if (chain.replacedFinalized() >= 0) {
             parts.add("finalized block " + chain.replacedFinalized() + " was replaced");
         }
+        Optional.ofNullable(chain.catchUp.rewind()).ifPresent(parts::add);
         Optional<TrackedMessage> worst = messages(
                         message -> message.hasFailed() || message.age(now) > OVERDUE_SECONDS || isStuckAndSafe(message))
                 .max(Comparator.comparing((TrackedMessage message) -> message.impact == Impact.CROSS_SAFE)

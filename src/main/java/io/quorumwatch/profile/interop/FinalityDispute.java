@@ -7,6 +7,7 @@ final class FinalityDispute {
 
     private boolean ongoing;
     private long height = -1;
+    private @Nullable String forkedHead;
 
     /** Once proven, a dispute extends to later blocks for as long as the nodes stay on different forks. */
     void update(HeadTracker own, @Nullable HeadTracker rival) {
@@ -18,5 +19,11 @@ final class FinalityDispute {
 
     boolean covers(long finalizedBlock) {
         return finalizedBlock <= height;
+    }
+
+    /** A node that halts on its fork stays there, although its peers move on and soon have no block left to compare. */
+    boolean isForked(Block head, boolean hasRival) {
+        forkedHead = hasRival || head.hash().equals(forkedHead) ? head.hash() : null;
+        return forkedHead != null;
     }
 }

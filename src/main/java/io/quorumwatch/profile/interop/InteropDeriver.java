@@ -170,6 +170,8 @@ public final class InteropDeriver implements Deriver, RpcSession {
                 legacy.accept(member, responses);
             }
             addHeadSignals(signals, set.chains.get(member), head, look.answeredAt());
+        } else {
+            set.chains.get(member).catchUp.interrupt();
         }
         ChainFollower chain = set.chains.get(member);
         chain.updateProgress(set.now());
@@ -205,11 +207,22 @@ public final class InteropDeriver implements Deriver, RpcSession {
         boolean undecided = chainAge > IDENTIFY_SECONDS
                 && set.now() - firstHeadAt < IDENTIFY_SECONDS
                 && !set.chains.all().stream().allMatch(ChainFollower::isIdentified);
+        boolean hidden = chainAge > IDENTIFY_SECONDS && set.chains.isCatchingUp(node);
+        long peerGap = Math.max(0, best.number() - head.number());
+        long lacking = node.catchUp.blocksBehind();
         signals.set(Signal.COMMIT_INDEX, (double) head.number());
         signals.set(Signal.HEAD_AGE, age(head, now));
-        signals.set(Signal.SYNC_GAP, (double) Math.max(0, best.number() - head.number()));
+        signals.set(Signal.SYNC_GAP, (double) Math.max(peerGap, lacking));
+        signals.set("peer-gap", (double) peerGap);
+        signals.set("catch-up-blocks", node.catchUp.isGaining() ? (double) lacking : 0);
+        signals.set(
+                "forked",
+                node.dispute.isForked(
+                                head, set.chains.rival(node, Long.MAX_VALUE).isPresent())
+                        ? 1
+                        : 0);
         signals.set("head-regression", (double) node.recentHeads.regression());
-        signals.set("chain-head-age", undecided ? Double.NaN : chainAge);
+        signals.set("chain-head-age", undecided || hidden ? Double.NaN : chainAge);
     }
 
     private static double age(Block block, Instant now) {
@@ -219,6 +232,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
     @Override
     public void scrapeFailed(Look look) {
         ChainFollower chain = set.chains.get(look.member().name());
+        chain.catchUp.interrupt();
         if (look.failure() == ScrapeFailure.REFUSED) {
             chain.recentHeads.restarted();
         }
