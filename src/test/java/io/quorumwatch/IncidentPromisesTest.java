@@ -10,6 +10,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.health.answer.AnswerPromises;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.RestartObstacle;
@@ -155,6 +156,7 @@ class IncidentPromisesTest {
             pinned.add(change);
         });
         replay.showMessages(pinned::add);
+        replay.showSnapshots(new AnswerPromises()::check);
         replay.showReadings(reading -> {
             checkRestarts();
             scraped.add(reading.watched());

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param conditions those that must be evaluated and false for a yes
  * @param also further conditions, which count only while they fire
  * @param atLeast the answer is no while a value is below its minimum, which is a number or another value
+ * @param otherwise the reason for that no; null to name the value
  * @param given the key of an earlier question, without whose positive answer this one cannot be yes
  * @param figures templates, each of which is shown while all its values are known
  * @param withoutFigures what is needed while no figure is known; null if a yes needs none
@@ -26,6 +27,7 @@ public record Question(
         List<String> conditions,
         List<String> also,
         Map<String, String> atLeast,
+        @Nullable String otherwise,
         @Nullable String given,
         List<String> figures,
         @Nullable String withoutFigures) {
@@ -90,5 +92,12 @@ public record Question(
                 .flatMap(figure -> PLACEHOLDER.matcher(figure).results())
                 .map(match -> match.group(2))
                 .filter(name -> Computed.named(name) == null);
+    }
+
+    /** Whether one of its figures has this value. */
+    public boolean shows(Computed value) {
+        return figures.stream()
+                .flatMap(figure -> PLACEHOLDER.matcher(figure).results())
+                .anyMatch(match -> match.group(2).equals(value.word()));
     }
 }

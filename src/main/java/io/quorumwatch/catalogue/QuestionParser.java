@@ -66,7 +66,8 @@ final class QuestionParser {
     }
 
     private Question question(String key, ProfileNode node) {
-        node.allowOnly("ask", "proof", "conditions", "also", "at-least", "given", "figures", "without-figures");
+        node.allowOnly(
+                "ask", "proof", "conditions", "also", "at-least", "otherwise", "given", "figures", "without-figures");
         if (!KEY.matcher(key).matches()) {
             throw node.invalid(
                     "invalid name", "a lower-case letter followed by up to 62 lower-case letters, digits, - or _");
@@ -85,6 +86,7 @@ final class QuestionParser {
                 conditions(node.get("conditions")),
                 conditions(node.get("also")),
                 minimums(node.get("at-least")),
+                node.has("otherwise") ? line(node.get("otherwise")) : null,
                 node.has("given") ? node.get("given").oneOf(earlier, "preceding question") : null,
                 node.get("figures").items().stream().map(this::figure).toList(),
                 node.has("without-figures") ? line(node.get("without-figures")) : null);
@@ -116,8 +118,8 @@ final class QuestionParser {
             String name = placeholder.group(2);
             Set<String> known = switch (format) {
                 case "", "seconds" -> numbers;
-                case "who" -> catalogue.signals();
-                default -> throw node.unknown("format", format, List.of("seconds", "who", "term"));
+                case "who", "slowest" -> catalogue.signals();
+                default -> throw node.unknown("format", format, List.of("seconds", "slowest", "who", "term"));
             };
             if (!known.contains(name) && !(format.isEmpty() && Computed.named(name) != null)) {
                 throw node.unknown("value", name, known);

@@ -82,6 +82,9 @@ final class StatusCommand implements Callable<Integer> {
     @Option(names = "--watch", description = "Refresh every 2 s. Requires a running agent.")
     private boolean watch;
 
+    @Option(names = "--components", description = "Also list the health components that are not ready")
+    private boolean components;
+
     @Mixin
     private OutputFormat format = new OutputFormat();
 
@@ -228,31 +231,31 @@ final class StatusCommand implements Callable<Integer> {
                 .println(colour.of(health.path("status").asText()) + "  at "
                         + health.path("generated_at").asText());
         IncidentText text = new IncidentText(console.styledOut(), colour);
-        Set<String> told = new HashSet<>();
+        Set<String> explained = new HashSet<>();
         incidents.forEach(incident -> {
             if (incident.path("resolved_at").isNull()) {
                 text.summary(incident);
-                Findings.of(incident)
-                        .standing()
-                        .forEach(finding -> told.add(incident.path("watched").asText() + " "
-                                + finding.path("condition").asText()));
-            }
-        });
-        health.path("components").fields().forEachRemaining(component -> {
-            JsonNode each = component.getValue();
-            String watched = component
-                    .getKey()
-                    .substring(0, Math.max(0, component.getKey().lastIndexOf('/')));
-            // What an incident has said is not said again, with the later time at which it began to count.
-            if (!each.path("status").asText().equals("ready")
-                    && !told.contains(watched + " " + each.path("reason").asText())) {
-                console.styledOut()
-                        .println("  " + colour.of(each.path("status").asText()) + "  " + component.getKey() + "  "
-                                + describe(each.path("reason").asText()) + "  since "
-                                + each.path("since").asText());
+                explained.add(incident.path("watched").asText());
             }
         });
         new ClusterText(console.styledOut(), colour).all(clusters);
+        List<Map.Entry<String, JsonNode>> unready = health.path("components").properties().stream()
+                .filter(component ->
+                        !component.getValue().path("status").asText().equals("ready"))
+                .toList();
+        if (components) {
+            unready.forEach(component -> printComponent(component.getKey(), component.getValue(), colour));
+        } else if (unready.stream()
+                .anyMatch(component -> !explained.contains(component.getKey().replaceFirst("/[^/]*$", "")))) {
+            console.out().println("  Not everything is ready, and no incident says why. Add --components to see it.");
+        }
+    }
+
+    private void printComponent(String name, JsonNode component, Colour colour) {
+        console.styledOut()
+                .println("  " + colour.of(component.path("status").asText()) + "  " + name + "  "
+                        + describe(component.path("reason").asText()) + "  since "
+                        + component.path("since").asText());
     }
 
     /** A condition keeps its key, which its alert and the configuration also use. */

@@ -22,7 +22,7 @@ public record ServiceFindings(
     public record Update(String cluster, ServiceFindings findings) {}
 
     /** Whether the next round should have been reported by now. */
-    boolean isRoundOverdue(ClusterTerms terms, Instant now) {
+    public boolean isRoundOverdue(ClusterTerms terms, Instant now) {
         return lastRoundAt != null
                 && now.isAfter(lastRoundAt
                         .plus(terms.roundPeriod())

@@ -36,5 +36,6 @@ questions:
     ask: Does replication keep up?
     given: service
     conditions: [member-lagging]
-    also: [partition, bond-missing, catch-up-stuck, commit-frozen, history-diverging, history-rewritten]
+    also: [partition, bond-missing, catch-up-stuck, commit-frozen, history-diverging, history-rewritten, history-lost, member-hung,
+           apply-stalled, revision-diverged]
     figures: ["lag {lag}"]

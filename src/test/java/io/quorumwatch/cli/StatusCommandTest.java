@@ -49,7 +49,7 @@ class StatusCommandTest {
                         "acme/leader ready",
                         "agent/scrape affected most-looks-fail",
                         "lab/round not_ready round-stall"));
-        Ended ended = ask();
+        Ended ended = ask("--components");
         assertThat(ended.err()).isEmpty();
         assertThat(ended.outLines())
                 .containsExactly(
@@ -58,9 +58,11 @@ class StatusCommandTest {
                         "    cause: member-stopped on m2, m3 (very likely)",
                         "    next:  start m2",
                         "    resolved: member-down on m2",
+                        "  NOT READY  acme/round  round-stall  since 2026-05-01T12:00:00.000Z",
                         "  AFFECTED  acme/bond  partition  since 2026-05-01T12:00:00.000Z",
                         "  AFFECTED  agent/scrape  most scrapes are failing  since 2026-05-01T12:00:00.000Z",
                         "  NOT READY  lab/round  round-stall  since 2026-05-01T12:00:00.000Z");
+        assertThat(ask().out()).contains("--components").doesNotContain("acme/", "lab/");
         assertThat(ended.code()).isEqualTo(2);
     }
 

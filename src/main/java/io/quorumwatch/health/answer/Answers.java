@@ -1,5 +1,6 @@
 package io.quorumwatch.health.answer;
 
+import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
@@ -9,16 +10,21 @@ import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Question;
+import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterOptions.Backup;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.answer.Answer.State;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Service;
+import io.quorumwatch.state.ServiceFindings;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.state.picture.Leadership;
+import io.quorumwatch.state.picture.Picture;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -26,6 +32,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +43,7 @@ public final class Answers {
     /** A condition with such a pending period is true at times in a healthy cluster, as when a batch waits for its turn. */
     private static final Duration ROUTINE_WAIT = Duration.ofMinutes(30);
 
-    private static final int MAX_REASONS = 2;
-
-    /** Evidence against a yes. The text is empty where the figures show it. */
-    private record Objection(State state, String text) {}
+    private static final Set<String> BACKUP = Set.of(Backup.CONDITION, Backup.UNREADABLE);
 
     private final ClusterSnapshot cluster;
     private final WatchPlan plan;
@@ -90,23 +94,16 @@ public final class Answers {
         if (!values.areScraped()) {
             return new Answer(question, State.UNKNOWN, List.of("needs a current scrape"));
         }
+        List<Objection> proof = proof(question.proof()).toList();
         List<Objection> objections = Stream.of(
-                        required(question),
-                        enabled(question.also()).flatMap(this::entries).flatMap(this::whileFiring),
-                        proof(question.proof()),
-                        minimums(question))
+                        proof.stream(), required(question), minimums(question), contradictions(question))
                 .flatMap(each -> each)
                 .toList();
         State state = objections.stream()
                 .map(Objection::state)
                 .max(Comparator.naturalOrder())
                 .orElse(State.YES);
-        boolean unexplained = state == State.YES
-                || (objections.stream()
-                                .filter(each -> each.state() == state)
-                                .allMatch(each -> each.text().isEmpty())
-                        && new FigureText(cluster, now).of(question).isEmpty());
-        if (unexplained && given != null && (given.state() == State.NO || given.state() == State.UNKNOWN)) {
+        if (state == State.YES && given != null && (given.state() == State.NO || given.state() == State.UNKNOWN)) {
             return new Answer(
                     question,
                     State.UNKNOWN,
@@ -118,15 +115,34 @@ public final class Answers {
                 && new FigureText(cluster, now).of(question).isEmpty()) {
             return new Answer(question, State.UNKNOWN, List.of(withoutFigures));
         }
+        // What decided the answer comes first. No member that is not working is left out.
         return new Answer(
                 question,
                 state,
-                objections.stream()
-                        .filter(each -> each.state() == state && !each.text().isEmpty())
-                        .map(Objection::text)
-                        .distinct()
-                        .limit(MAX_REASONS)
-                        .toList());
+                Objection.lines(Stream.concat(
+                                objections.stream().filter(each -> each.state() == state),
+                                proof.stream().filter(each -> question.proof() == Question.Proof.MEMBERS))
+                        .toList()));
+    }
+
+    /** The active conditions that a yes would contradict: those that the question lists, and those about the same thing as its proof. */
+    private Stream<Objection> contradictions(Question question) {
+        // The proof has a line for each of the others.
+        List<String> working = values.group().stream().filter(values::works).toList();
+        return cluster.table().entries().stream()
+                .filter(VerdictEntry::hurts)
+                .filter(entry -> question.also().contains(entry.condition())
+                        || (question.shows(Question.Computed.BACKUP_AGE) && BACKUP.contains(entry.condition()))
+                        || switch (question.proof()) {
+                            case LEADER -> entry.verdict().concern() == Concern.LEADER;
+                            // A message is the chain's fault, and not that of the node that shows it.
+                            case MEMBERS ->
+                                entry.verdict().concern() != Concern.MESSAGE
+                                        && entry.subject() != null
+                                        && working.contains(entry.subject());
+                            case NONE, SERVICE, ROUNDS -> false;
+                        })
+                .flatMap(this::whileFiring);
     }
 
     private Stream<Objection> required(Question question) {
@@ -154,37 +170,38 @@ public final class Answers {
             case OK -> Stream.empty();
             case FIRING -> firing(verdict, State.NO);
             case PENDING -> pending(entry);
-            case UNKNOWN -> unknown(needs(verdict));
+            case UNKNOWN -> needs(verdict);
         };
     }
 
     private Stream<Objection> pending(VerdictEntry entry) {
         Verdict verdict = entry.verdict();
         if (plan.firesBy(verdict, verdict.since().plus(ROUTINE_WAIT).minusMillis(1))) {
-            return objection(State.WARNING, "not confirmed yet: " + summary(verdict));
+            return about(verdict, State.WARNING, "not confirmed yet: ");
         }
-        return entry.everFine() ? Stream.empty() : unknown("needs more time to rule out: " + summary(verdict));
+        return entry.everFine() ? Stream.empty() : about(verdict, State.UNKNOWN, "needs more time to rule out: ");
     }
 
     /** A fault that can no longer be evaluated has not ended. */
     private Stream<Objection> whileFiring(VerdictEntry entry) {
-        if (!entry.hurts()) {
-            return Stream.empty();
-        }
         Verdict verdict = entry.verdict();
         return verdict.firing() && values.isCurrent(entry) ? firing(verdict, State.WARNING) : unlessFalse(entry);
     }
 
     private Stream<Objection> firing(Verdict verdict, State state) {
-        return verdict.recovering()
-                ? objection(State.WARNING, "just ended: " + summary(verdict))
-                : objection(state, summary(verdict));
+        return verdict.recovering() ? about(verdict, State.WARNING, "just ended: ") : about(verdict, state, "");
     }
 
     private Stream<Objection> minimums(Question question) {
         return question.atLeast().entrySet().stream()
                 .filter(minimum -> values.number(minimum.getKey()) < values.number(minimum.getValue()))
-                .map(minimum -> new Objection(State.NO, ""));
+                .sorted(Map.Entry.comparingByKey())
+                .flatMap(minimum -> Objection.of(
+                        State.NO,
+                        Objects.requireNonNullElse(
+                                question.otherwise(),
+                                minimum.getKey() + " is below "
+                                        + minimum.getValue().replaceFirst("\\.0$", ""))));
     }
 
     private Stream<Objection> proof(Question.Proof proof) {
@@ -200,11 +217,20 @@ public final class Answers {
     private Stream<Objection> service() {
         Service service = cluster.state().service(now);
         if (service.fails()) {
-            return objection(State.NO, failure(Objects.requireNonNull(service.reason())));
+            return Objection.of(State.NO, failure(Objects.requireNonNull(service.reason())));
         }
         if (cluster.state().timeline().isDown()) {
-            Verdict outage = cluster.state().findings().outage();
-            return objection(State.NO, outage == null ? "" : summary(outage));
+            // The timeline changes only with a scrape, so a verdict may have ended the outage already.
+            ServiceFindings findings = cluster.serviceFindings();
+            if (findings.outage() != null) {
+                return about(findings.outage(), State.NO, "");
+            }
+            if (findings.isRoundOverdue(plan.terms(), now)) {
+                return Objection.of(State.NO, "no round has finalized since the outage began");
+            }
+            if (!service.ready()) {
+                return Objection.of(State.NO, "it has not been seen serving since the outage began");
+            }
         }
         if (!service.serves() || cluster.state().timeline().kind() != ServiceTimeline.Kind.SERVING) {
             return unknown(
@@ -213,9 +239,18 @@ public final class Answers {
                             : "needs fresh proof of service");
         }
         // A cluster can serve data that cannot be trusted.
-        return cluster.table().entries().stream()
+        Stream<Objection> risks = cluster.table().entries().stream()
                 .filter(entry -> entry.hurts() && plan.availability(entry.condition()) != Availability.AFFECTED)
                 .flatMap(entry -> firing(Objects.requireNonNull(entry.fired()), State.WARNING));
+        return Stream.concat(risks, partialOutage());
+    }
+
+    /** Where members cannot stand in for each other, the clients of one that fails have no other. */
+    private Stream<Objection> partialOutage() {
+        ServiceNeeds needs = plan.serviceNeeds();
+        return needs.kind() != ServiceNeeds.Kind.ANY_MEMBER || needs.anyMember()
+                ? Stream.empty()
+                : values.group().stream().flatMap(name -> member(name, State.WARNING));
     }
 
     private String failure(Service.Reason reason) {
@@ -236,14 +271,24 @@ public final class Answers {
         Duration due = terms.roundPeriod()
                 .plus(terms.foldDeadline())
                 .plus(terms.pollEvery().multipliedBy(2));
-        return age * 1000 > due.toMillis() ? objection(State.WARNING, "the next round is overdue") : Stream.empty();
+        return age * 1000 > due.toMillis() ? Objection.of(State.WARNING, "the next round is overdue") : Stream.empty();
     }
 
     private Stream<Objection> leader() {
-        return switch (cluster.state().picture(now).leadership().kind()) {
+        Picture picture = cluster.state().picture(now);
+        Leadership.Kind kind = picture.leadership().kind();
+        if (kind != Leadership.Kind.SEVERAL
+                && plan.needsQuorum()
+                && picture.quorum().isLost()) {
+            return Objection.of(State.NO, "there is no quorum, so no " + term("member") + " can lead");
+        }
+        if (!picture.leadership().exists() && cluster.state().service(now).reason() == Service.Reason.NO_LEADER) {
+            return Objection.of(State.NO, "there is no " + term("leader"));
+        }
+        return switch (kind) {
             case ONE -> Stream.empty();
-            case SEVERAL -> objection(State.NO, "there is more than one " + term("leader"));
-            case NONE -> objection(State.NO, "there is no " + term("leader"));
+            case SEVERAL -> Objection.of(State.NO, "there is more than one " + term("leader"));
+            case NONE -> Objection.of(State.NO, "there is no " + term("leader"));
             case HIDDEN, UNKNOWN ->
                 unknown("needs a response from more " + term("members") + ", because none that responds is the "
                         + term("leader"));
@@ -254,33 +299,53 @@ public final class Answers {
         List<String> group = values.group();
         return group.isEmpty()
                 ? unknown("needs the metrics of a " + term("member"))
-                : group.stream().flatMap(this::member);
+                : group.stream().flatMap(name -> member(name, State.NO));
     }
 
-    private Stream<Objection> member(String name) {
+    private Stream<Objection> member(String name, State ifFailing) {
         if (values.works(name)) {
             return Stream.empty();
         }
         Serving serving = cluster.state().serving(name, now);
-        return serving.serves() || serving.reason() == Serving.Reason.UNKNOWN
-                ? unknown("needs proof that " + name + " serves")
-                : objection(
-                        State.NO, name + " is not serving: " + serving.label().replace('-', ' '));
+        if (serving.serves() || serving.reason() == Serving.Reason.UNKNOWN) {
+            return Stream.of(new Objection(
+                    State.UNKNOWN,
+                    "proof",
+                    name,
+                    names ->
+                            "needs proof that " + Objection.names(names) + (names.size() == 1 ? " serves" : " serve")));
+        }
+        String reason = serving.label().replace('-', ' ');
+        return Stream.of(new Objection(
+                ifFailing,
+                "not serving: " + reason,
+                name,
+                names -> Objection.names(names) + (names.size() == 1 ? " is" : " are") + " not serving: " + reason));
     }
 
-    private String needs(Verdict verdict) {
+    private Stream<Objection> needs(Verdict verdict) {
         UnknownReason reason = Stream.of(UnknownReason.values())
                 .filter(each -> each.word().equals(verdict.reason()))
                 .findFirst()
                 .orElse(UnknownReason.STALE);
+        String subject = verdict.subject();
+        if (subject != null && (reason == UnknownReason.MEMBER_UNSEEN || reason == UnknownReason.MEMBER_HIDDEN)) {
+            return Stream.of(subject.split("->", -1))
+                    .map(name -> new Objection(
+                            State.UNKNOWN,
+                            "response",
+                            name,
+                            names -> "needs a response from " + Objection.names(names)));
+        }
+        return unknown(needs(reason, verdict));
+    }
+
+    private String needs(UnknownReason reason, Verdict verdict) {
         return switch (reason) {
             case NO_SIGNAL -> missingInput(verdict);
             case NOT_LOOKED_YET, NEEDS_TIME -> "needs more scrapes";
-            case MEMBER_UNSEEN, MEMBER_HIDDEN ->
-                "needs a response from "
-                        + Objects.requireNonNullElse(verdict.subject(), "more " + term("members"))
-                                .replace("->", " and ");
-            case NO_MEMBERS, MAJORITY_UNSEEN -> "needs a response from more " + term("members");
+            case MEMBER_UNSEEN, MEMBER_HIDDEN, NO_MEMBERS, MAJORITY_UNSEEN ->
+                "needs a response from more " + term("members");
             case LEADER_UNKNOWN, NO_SINGLE_LEADER ->
                 cluster.state().soleLeader(now) == null
                         ? "needs a single known " + term("leader")
@@ -301,10 +366,12 @@ public final class Answers {
                 .orElse("needs a signal that this " + term("cluster") + " does not have");
     }
 
-    private String summary(Verdict verdict) {
-        return Prose.about(
-                Prose.clause(plan.text().summary(verdict.condition(), verdict.subject())),
-                Stream.ofNullable(verdict.subject()).toList());
+    private Stream<Objection> about(Verdict verdict, State state, String prefix) {
+        String condition = verdict.condition();
+        return Stream.of(new Objection(state, prefix + condition, verdict.subject(), subjects -> {
+            String summary = plan.text().summary(condition, subjects.size() == 1 ? subjects.get(0) : null);
+            return prefix + Prose.about(Prose.clause(summary), subjects);
+        }));
     }
 
     private Stream<String> enabled(List<String> keys) {
@@ -320,10 +387,6 @@ public final class Answers {
     }
 
     private static Stream<Objection> unknown(String needs) {
-        return objection(State.UNKNOWN, needs);
-    }
-
-    private static Stream<Objection> objection(State state, String text) {
-        return Stream.of(new Objection(state, text));
+        return Objection.of(State.UNKNOWN, needs);
     }
 }

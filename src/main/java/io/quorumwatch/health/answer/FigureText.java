@@ -18,6 +18,7 @@ import java.math.MathContext;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalInt;
@@ -67,6 +68,13 @@ public final class FigureText {
                     .filter(member -> member.signals().isTrue(name))
                     .map(ObservedMember::name)
                     .toList());
+        }
+        if ("slowest".equals(format)) {
+            return values.responding()
+                    .filter(member -> member.signals().has(name))
+                    .max(Comparator.comparingDouble(member -> member.signals().get(name)))
+                    .map(member -> quantity("seconds", member.signals().get(name)) + " on " + member.name())
+                    .orElse("");
         }
         Computed computed = Computed.named(name);
         if (computed == null) {

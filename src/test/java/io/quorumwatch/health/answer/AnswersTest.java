@@ -83,6 +83,10 @@ class AnswersTest {
             zipnet/quorum-no-logs      | 50   | members     | NO      | 0 of 3 bonds
             zipnet/scrapes-dropped     | 70   | members     | UNKNOWN | needs a response
             zksync/wallet-empty        | 4000 | settlement  | NO      | main has stopped settling on L1
+            interop/unclean-restart    | 25   | service     | WARNING | op-1 is not serving: down
+            interop/unclean-restart    | 80   | members     | NO      | op-1 is not serving
+            interop/wrong-fork         | 100  | chains      | NO      | different fork
+            netsy/single-node          | 30   | write-path  | YES     | synchronous writes
             interop/forgery-replaced   | 32   | messages    | NO      | invalid cross-chain message
             """)
     void statesWhatIsSeen(String recording, int second, String key, State state, String text) {
@@ -154,5 +158,22 @@ class AnswersTest {
             }
             return snapshots;
         });
+    }
+
+    @Test
+    void withoutAQuorumThereIsNoLeaderAndEveryMemberIsNamed() {
+        ClusterSnapshot cluster = replay("recordings/etcd/kill-majority").stream()
+                .filter(each -> each.state().members().stream()
+                        .allMatch(member ->
+                                each.state().serving(member.name(), each.at()).fails()))
+                .filter(each -> each.state().hasServed())
+                .findFirst()
+                .orElseThrow();
+        List<Answer> answers = new Answers(cluster, cluster.at()).all();
+
+        assertThat(answers.get(1).reasons())
+                .hasSize(2)
+                .anyMatch(line -> line.matches("\\S+ and \\S+ are not serving: down"));
+        assertThat(answers.get(2).state()).isEqualTo(State.NO);
     }
 }
