@@ -19,9 +19,9 @@ etcd: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, member-unstable, message-invalid, cross-safety-violated, message-undeclared,
   message-unverified, messages-unread, finality-violated, chain-stalled, watcher-blind,
-  cluster-not-ready, node-behind, endpoint-inconsistent, safe-message-unverified,
-  nodes-disagree, blocks-unchecked, transactions-missing, safe-head-stale, finalized-head-stale,
-  rpc-rate-limited, checkpoint-failing]
+  cluster-not-ready, node-catching-up, node-forked, node-behind, endpoint-inconsistent,
+  safe-message-unverified, nodes-disagree, blocks-unchecked, transactions-missing,
+  safe-head-stale, finalized-head-stale, rpc-rate-limited, checkpoint-failing]
 mosaik: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-fruitless,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten,
   history-diverging, member-lagging, catch-up-stuck, commit-frozen, no-serving-member,
@@ -74,12 +74,12 @@ zipnet: [leader-absent, leader-multiple, leader-churn, outages-repeated, electio
   attestation-refused, member-down, connections-failing, certificate-expiring, member-booting,
   member-hung, member-unstable, crash-loop, resources-outside-baseline, traffic-outside-baseline,
   universe-incident, escalation, watcher-blind, cluster-not-ready, rival-leader, participants-low,
-  server-unwatched]
+  participants-missing, clock-skewed, server-unwatched]
 zksync: [member-down, connections-failing, certificate-expiring, member-booting, component-affected,
   member-unready, data-diverged, sync-behind, member-unstable, crash-loop, watcher-blind,
-  cluster-not-ready, chain-unavailable, component-stalled, node-rolled-back, main-node-unreachable,
-  blocks-stopped, block-too-old, batches-uncommitted, batches-unproven, batches-unexecuted,
-  settlement-stopped, connection-pool-full]
+  cluster-not-ready, recovery-stalled, chain-unavailable, component-stalled, node-rolled-back,
+  main-node-unreachable, blocks-stopped, block-too-old, batches-uncommitted, batches-unproven,
+  batches-unexecuted, settlement-stopped, connection-pool-full]
 zookeeper: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, member-lagging,
   catch-up-stuck, fsync-slow, no-serving-member, member-not-serving, member-down,

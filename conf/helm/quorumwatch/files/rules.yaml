@@ -268,6 +268,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the client registry does not have the expected number of clients{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The size of a member's client registry differs from the expected-clients parameter. Check that the clients are running and can reach the committee. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchClockSkewed
+        expr: quorumwatch:condition_firing:alerting{condition="clock-skewed"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: The clock of the member differs from the others{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Its Date header is more than 2 s from the members' median. A few seconds break Raft timing and expire tickets early. This text quotes default thresholds; the cluster's may differ. Check the time synchronization of the member's host (`chronyc tracking`). If a proxy serves its metrics, the clock may be the proxy's. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchClusterNotReady
         expr: quorumwatch:condition_firing:alerting{condition="cluster-not-ready"}
         labels:
@@ -645,8 +652,8 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: the node rebuilt its local database{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The node discarded its database at startup and loaded it again from object storage. This text quotes default thresholds; the cluster's may differ. One rebuild is expected after a gap in the data. If it recurs, check the disk and data volume on the node's host, and search the log of the node on its host for "local_db_rebuild|loading_restarted". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          summary: '{{ $labels.watched }}: the node rebuilt its local database again{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Within an hour, the node has repeatedly discarded its database at startup and loaded it from object storage. This text quotes default thresholds; the cluster's may differ. A rebuild is expected after each gap in the data. Otherwise check the disk and data volume on the node's host, and search the log of the node on its host for "local_db_rebuild|loading_restarted". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMainNodeUnreachable
         expr: quorumwatch:condition_firing:alerting{condition="main-node-unreachable"}
         labels:
@@ -759,13 +766,27 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node is behind another node of its chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: It trails by more than 30 blocks. Messages are checked against the other node. This text quotes default thresholds; the cluster's may differ. Check that the rollup node of the node is running, has peers and can reach the Engine API of the node. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchNodeCatchingUp
+        expr: quorumwatch:condition_firing:alerting{condition="node-catching-up"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node fell behind its chain and is catching up{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: It went back or was away, and lacks more than 30 blocks. Its clients get old data until it has them. This text quotes default thresholds; the cluster's may differ. Keep clients off the node until it has caught up. Its log from before the gap shows why it fell behind. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeDeregistered
         expr: quorumwatch:condition_firing:alerting{condition="node-deregistered"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: The Elector deregistered an unresponsive node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped. This text quotes default thresholds; the cluster's may differ. To identify the node, search the log of the node on its host for "node_deregistered". It registers again when it is restarted. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchNodeForked
+        expr: quorumwatch:condition_firing:alerting{condition="node-forked"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the node is on a different fork than another node of its chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The two nodes have different blocks at the same height. Either of them may be wrong. This text quotes default thresholds; the cluster's may differ. Compare the latest block's hash on the node with an independent node, and resync each node that differs. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeRemoved
         expr: quorumwatch:condition_firing:alerting{condition="node-removed"}
         labels:
@@ -871,6 +892,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Rounds have far fewer participants than usual{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the baseline within 30 minutes. Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients, run `curl -s URL | grep zipnet_client_registry_size`. If the lower level is intended, the warning ends by itself within 30 minutes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+      - alert: QuorumwatchParticipantsMissing
+        expr: quorumwatch:condition_firing:alerting{condition="participants-missing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: Far fewer clients take part in rounds than are registered{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The median of the last 11 rounds is below 0.5 of the registered clients, and lacks at least three. This text quotes default thresholds; the cluster's may differ. Check that the clients are running, log "sealed envelope" and reach the aggregator. If that many are idle or retired, lower the limit participants-missing-share. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchParticipantsZero
         expr: quorumwatch:condition_firing:alerting{condition="participants-zero"}
         labels:
@@ -997,6 +1025,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Writes that wait for the Replicas are slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The mean duration of a quorum write, including its wait in the Primary's queue, is above 0.5 s. This text quotes default thresholds; the cluster's may differ. Check the round trip from the Primary to each Replica, then the nodes' disk latency (`iostat -x 1 5`) and the write rate. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchRecoveryStalled
+        expr: quorumwatch:condition_firing:alerting{condition="recovery-stalled"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: The snapshot recovery of the node makes no progress{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: It has not finished a chunk for more than 600. This text quotes default thresholds; the cluster's may differ. Search the log of the node for snapshots_applier, and check that it reaches the snapshot's object store and its Postgres. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchRegistrationRetrying
         expr: quorumwatch:condition_firing:alerting{condition="registration-retrying"}
         labels:

@@ -23,6 +23,7 @@ final class RuleInputs {
     private final Map<RuleValue.Rate, RateWindow> rates = new HashMap<>();
     private final Map<RuleValue.Count, CountWindow> counts = new HashMap<>();
     private final Map<RuleValue.Unchanged, Instant> changedAt = new HashMap<>();
+    final Map<String, Map<String, String>> lastFields = new HashMap<>();
     private final Map<RuleValue, String> lastLines = new HashMap<>();
     private final Set<ConditionSpec> lastTrue = new HashSet<>();
     private Signals signals = Signals.NONE;

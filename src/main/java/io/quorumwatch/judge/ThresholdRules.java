@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Evaluates the declarative rules of one concern for one cluster. */
@@ -41,6 +42,10 @@ final class ThresholdRules implements Rules {
     private final Concern concern;
     private final List<RuleValue> values;
     private final boolean countsEvents;
+
+    /** The rules that have the name of a log event. The fields of its latest line are part of their evidence. */
+    private final Set<String> logged;
+
     private final Map<String, RuleInputs> inputs = new HashMap<>();
     private WatchPlan plan;
     private List<Enabled> rules;
@@ -54,6 +59,11 @@ final class ThresholdRules implements Rules {
                 .distinct()
                 .toList();
         this.countsEvents = values.stream().anyMatch(RuleValue.Count.class::isInstance);
+        this.logged = rules.stream()
+                .map(each -> each.condition().key())
+                .filter(key -> plan.catalogue().runbook().stream()
+                        .anyMatch(file -> file.get("logs").entries().containsKey(key)))
+                .collect(Collectors.toSet());
     }
 
     private static List<Enabled> enabled(WatchPlan plan, Concern concern) {
@@ -96,12 +106,15 @@ final class ThresholdRules implements Rules {
 
     @Override
     public boolean hearsEvents() {
-        return countsEvents;
+        return countsEvents || !logged.isEmpty();
     }
 
     @Override
     public void hear(ClusterView view, LogEvent event) {
         inputsOf(event.member()).add(event);
+        if (logged.contains(event.name())) {
+            inputsOf(event.member()).lastFields.put(event.name(), event.fields());
+        }
     }
 
     private RuleInputs inputsOf(String member) {
@@ -243,8 +256,13 @@ final class ThresholdRules implements Rules {
         MemberReading reading = member.page();
         RuleInputs input = inputsOf(member.name());
         RuleValue value = enabled.rule().comparison().value();
-        return new Evidence()
-                .with("role", member.role())
+        Evidence evidence = new Evidence();
+        for (Map.Entry<String, String> field : input.lastFields
+                .getOrDefault(enabled.condition().key(), Map.of())
+                .entrySet()) {
+            evidence = evidence.with(field.getKey(), field.getValue());
+        }
+        return evidence.with("role", member.role())
                 .with(Figures.LEADER, enabled.rule().leaderOnly() ? member.name() : null)
                 .with("says", reading == null ? null : reading.complaint())
                 .with("line", input.lastLine(value, now))

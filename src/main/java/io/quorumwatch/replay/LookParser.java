@@ -84,7 +84,10 @@ final class LookParser {
                 ResponsesJson.read(node),
                 ProbeJson.readChecks(node),
                 failure == null ? null : CauseJson.read(node),
-                node.path("explanation").textValue());
+                node.path("explanation").textValue(),
+                isTime(node.path("date"))
+                        ? Instant.ofEpochMilli(node.path("date").asLong())
+                        : null);
     }
 
     private static boolean isTime(JsonNode at) {

@@ -39,6 +39,9 @@ final class PagesWriter implements Closeable {
             json.put("status", 200);
             json.put("body", Urls.scrubResponse(PageText.of(page), look.member().metrics()));
         }
+        if (look.date() != null) {
+            json.put("date", look.date().toEpochMilli());
+        }
         if (look.extra()) {
             json.put("extra", true);
         }

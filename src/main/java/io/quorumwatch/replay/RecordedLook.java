@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param checks the latest client check of each kind
  * @param cause why the scrape failed; null if it did not, and in recordings of releases up to 0.3.0
  * @param explanation the server's own text for an error status
+ * @param date the response's {@code Date} header, if the profile reads it
  */
 public record RecordedLook(
         long line,
@@ -40,7 +41,8 @@ public record RecordedLook(
         Map<String, JsonResponse> responses,
         List<ClientCheck> checks,
         @Nullable RequestFailure cause,
-        @Nullable String explanation) {
+        @Nullable String explanation,
+        @Nullable Instant date) {
 
     /** A scrape without a recorded cause. */
     public RecordedLook(
@@ -55,6 +57,20 @@ public record RecordedLook(
             @Nullable ProbeResult probe,
             Map<String, JsonResponse> responses,
             List<ClientCheck> checks) {
-        this(line, askedAt, answeredAt, member, failure, status, body, extra, probe, responses, checks, null, null);
+        this(
+                line,
+                askedAt,
+                answeredAt,
+                member,
+                failure,
+                status,
+                body,
+                extra,
+                probe,
+                responses,
+                checks,
+                null,
+                null,
+                null);
     }
 }

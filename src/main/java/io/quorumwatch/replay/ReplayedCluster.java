@@ -124,7 +124,8 @@ final class ReplayedCluster {
             PageResult parsed = parse(member.name(), look.body());
             if (parsed.failure() == null) {
                 return new Look(name(), member, look.askedAt(), look.answeredAt(), null, parsed.page(), look.extra())
-                        .withProbe(look.probe());
+                        .withProbe(look.probe())
+                        .withDate(look.date());
             }
             cause = PageFormat.isAnothers(look.status(), parsed.failure())
                     ? RequestFailure.ofStatus(look.status())

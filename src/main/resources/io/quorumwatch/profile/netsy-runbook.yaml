@@ -289,7 +289,7 @@ causes:
     log-events: [database-rebuild, loading-restarted]
     remedy:
       step: >-
-        One rebuild is expected after a gap in the data. If it recurs, check the disk and data volume on {host}, and
+        A rebuild is expected after each gap in the data. Otherwise check the disk and data volume on {host}, and
         {log:local_db_rebuild|loading_restarted}.
       action: {inspect: [disk, log]}
   registration-delayed:
@@ -306,8 +306,11 @@ causes:
     explains: [server-registry-incomplete]
     log-events: [node-deregistered]
     remedy:
-      step: To identify the node, {log:node_deregistered}. It registers again when it is restarted.
-      action: {inspect: log}
+      - if: [detail.trigger=auto]
+        step: Check the process and the network of {detail.node}, which the Elector dropped. It registers again when it starts.
+        action: {inspect: [process, network], of: all}
+      - step: To identify the node, {log:node_deregistered}. It registers again when it is restarted.
+        action: {inspect: log}
   compaction-stalled:
     summary: Compaction is blocked, rejected or slow.
     when: [compaction-blocked, compaction-slow, compaction-failing]
@@ -406,6 +409,6 @@ headlines:
   sync-writes-late: object storage {is} too slow for synchronous writes
   node-self-degraded: "{subjects} {is} marked as degraded"
   replica-data-gap: "{subjects} {is} missing records"
-  node-deregistered: the Elector {subjects} dropped another node, whose heartbeats had stopped
+  node-deregistered: the Elector {subjects} dropped a node whose heartbeats had stopped
   object-storage-gap: object storage {is} missing some committed records
   loading-stuck: "{subjects} {is} stuck loading"

@@ -35,8 +35,11 @@ questions:
     ask: Are enough Replicas healthy?
     given: service
     conditions: [replicas-ineligible]
-    also: [member-degraded, member-lagging, replica-receipts-stale, replica-data-gap]
+    also:
+      [member-degraded, member-lagging, replica-receipts-stale, replica-data-gap, replica-writes-failing, catch-up-stuck, partition,
+       history-diverging, history-rewritten]
     at-least: {replication-streams: required-receipts, last-write-replicas: required-receipts}
+    otherwise: fewer Replicas count than a quorum write needs
     figures: ["{last-write-replicas} healthy at the last write", "{required-receipts} required", "{replication-streams} connected", "lag {lag}"]
   write-path:
     ask: Do writes take the configured path?
@@ -45,6 +48,7 @@ questions:
     also: [quorum-rollbacks]
     # A single node always writes synchronously.
     at-least: {quorum-writes: has-replicas}
+    otherwise: quorum writes are configured, but not in use
     figures: ["quorum writes on {who:quorum-path}", "synchronous writes to object storage on {who:sync-path}"]
     without-figures: needs a first write on this Primary
   write-time:
@@ -60,8 +64,11 @@ questions:
     ask: Does object storage keep up?
     given: service
     conditions: [object-storage-behind, object-storage-failing, flushes-failing, object-storage-gap]
-    also: [object-storage-slow, object-storage-lag, object-storage-reads-failing, chunk-buffer-pressure, snapshot-failing, snapshot-stale]
-    figures: ["an upload takes {seconds:object-storage-slow}", "{buffered-records} records buffered for {seconds:storage-delay}"]
+    also:
+      [object-storage-slow, object-storage-lag, object-storage-reads-failing, storage-retry-pressure, chunk-buffer-pressure, snapshot-failing,
+       snapshot-stale]
+    figures: ["an upload takes {seconds:object-storage-slow}", "{buffered-records} records buffered for {seconds:storage-delay}",
+              "a flush took {slowest:slow-flush}"]
   compaction:
     ask: Does compaction keep up?
     given: service
@@ -72,7 +79,17 @@ questions:
     ask: Are loading, draining and elections done?
     conditions: [member-booting, lead-change-stuck, primary-elections-failing, leader-absent]
     also: [catch-up-stuck, primary-election-slow]
-    figures: ["{who:changes-lead} starting or draining"]
+    figures:
+      - "{who:registering} registering"
+      - "{who:backfilling} in backfill"
+      - "{who:in-preflight} in preflight"
+      - "{who:draining} draining"
+      - "registration took {slowest:slow-registration}"
+      - "backfill took {slowest:slow-backfill}"
+      - "preflight took {slowest:slow-preflight}"
+      - "a drain took {slowest:slow-drain}"
+      - "database rebuilds in the last hour: {recent-rebuilds}"
+      - "election contacts that failed under this Elector: {failed-contacts}"
 
 parameters:
   # How long the Elector waits for the previous Primary before it elects another.
@@ -194,7 +211,20 @@ group-signals:
   cluster-size: [{metrics: [netsy_info], how: derived}]
   has-replicas: [{metrics: [netsy_info], how: derived}]
   uptime: [{metrics: [netsy_process_start_time_seconds], how: derived}]
-  # Seconds since the process last rebuilt its database.
+  # The stage that a node is in.
+  registering: [&stage {metrics: [netsy_state_health], how: derived, by-one-member: true}]
+  backfilling: [*stage]
+  in-preflight: [{metrics: [netsy_state_primary], labels: {state: starting}}]
+  draining: [{metrics: [netsy_state_primary], labels: {state: draining}}]
+  # The seconds of a stage's latest run, for 15 minutes after a slow one.
+  slow-registration: [*stage]
+  slow-backfill: [*stage]
+  slow-preflight: [*stage]
+  slow-drain: [*stage]
+  slow-flush: [*stage]
+  # Over all processes of the node in the last hour.
+  recent-rebuilds: [{metrics: [netsy_local_db_rebuilds_total], how: derived, zero-is-absent: true, by-one-member: true}]
+  # Seconds since the node last rebuilt its database.
   rebuild-age: [{metrics: [netsy_state_health, netsy_local_db_rebuilds_total], how: derived}]
   # The age of the chunk buffer on the active Primary, and 0 elsewhere. A drained node can keep a record that it never flushes.
   flush-wait: [{metrics: [netsy_state_primary, netsy_primary_chunk_buffer_age_seconds], how: derived}]
@@ -224,6 +254,8 @@ group-signals:
     - {metrics: [netsy_elector_registered_nodes], how: zero-when-present, by-one-member: true}
   election-seconds: [{metrics: [netsy_elector_primary_election_duration_seconds_sum], how: sum}, *zero]
   timed-elections: [{metrics: [netsy_elector_primary_election_duration_seconds_count], how: sum}, *zero]
+  failed-contacts:
+    - {metrics: [netsy_elector_primary_election_contacts_total], labels: {result: failure}, zero-is-absent: true, by-one-member: true}
   auto-deregistrations: [{metrics: [netsy_elector_auto_deregistrations_total], by-one-member: true}]
 
 signals:
@@ -487,15 +519,16 @@ rules:
     when: elector
     summary: The Elector deregistered an unresponsive node
     description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped.
-  # Brief, because a rebuild is also how a gap is repaired.
+  # One rebuild is how a gap is repaired.
   local-db-rebuilt:
     concern: member
-    value: database-rebuilds
-    above: 0
-    when: [{value: rebuild-age, below: 1m}]
+    value: recent-rebuilds
+    above: 1
+    when: [{value: rebuild-age, below: 10m}]
     worsened-by-restart: none
-    summary: "{member} rebuilt its local database"
-    description: The node discarded its database at startup and loaded it again from object storage.
+    summary: "{member} rebuilt its local database again"
+    description: Within an hour, the node has repeatedly discarded its database at startup and loaded it from object storage.
+    blind-spot: none
 
   # Compaction and snapshots.
   compaction-failing:
@@ -652,6 +685,8 @@ log-fields:
   result: [result]
   reason: [reason]
   error: [error]
+  node: [target_node_id]
+  trigger: [trigger]
   revision: [committed_revision, from_revision, last_revision]
 
 logs:

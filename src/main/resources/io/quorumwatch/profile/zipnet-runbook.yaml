@@ -110,7 +110,7 @@ causes:
     when: [participants-low]
     proven-by: [participants-low]
     likelihood: likely
-    explains: [clients-missing, traffic-outside-baseline]
+    explains: [clients-missing, participants-missing, traffic-outside-baseline]
     remedy:
       brief: Check that the publishers are running, log "sealed envelope" and reach the aggregator.
       check: >-

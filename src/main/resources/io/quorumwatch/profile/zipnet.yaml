@@ -48,8 +48,9 @@ questions:
     ask: Do clients arrive?
     given: service
     conditions: [participants-zero, clients-missing]
-    also: [participants-low]
+    also: [participants-low, participants-missing]
     at-least: {clients-registered: min-participants, round-participants: 1}
+    otherwise: too few clients take part for a round
     figures: ["{clients-registered} registered", "{expected-clients} expected", "{round-participants} in the last round", "a round needs {min-participants}"]
 
 group-signals:
@@ -68,6 +69,8 @@ group-signals:
     - {metrics: [zipnet_server_registry_size], labels: {instance: $instance}, documented: true}
 
 signals:
+  # From the Date header, which mosaik's exporter sends.
+  clock-skew: [{metrics: [http_date], how: derived, by-one-member: true}]
   # zipnet documents no expiry metric; an application may export one of these. A series with a `peer` label describes that peer's ticket.
   attestation-expiry:
     - metrics:
@@ -101,6 +104,7 @@ limits:
   participants-low-share: {default: 0.5}
   # With fewer participants, a few idle clients would halve a round.
   participants-low-min-baseline: {default: 10}
+  participants-missing-share: {default: 0.5}
 
 restarts: none
 
@@ -120,6 +124,29 @@ rules:
       The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the
       baseline within 30 minutes.
     blind-spot: *participants
+  participants-missing:
+    concern: round
+    for: {warning: 5m, clear-after: 1m}
+    worsened-by-restart: none
+    summary: Far fewer clients take part in rounds than are registered
+    description: The median of the last 11 rounds is below {participants-missing-share} of the registered clients, and lacks at least three.
+    blind-spot: none
+    remedy: >-
+      Check that the clients are running, log "sealed envelope" and reach the aggregator. If that many are idle or retired, lower the
+      limit participants-missing-share.
+    brief: Check that the clients are running, log "sealed envelope" and reach the aggregator.
+    action: {inspect: [clients, network], of: none}
+  # The header has whole seconds, so two right clocks can seem 2 s apart.
+  clock-skewed:
+    value: clock-skew
+    above: 2s
+    for: {warning: 30s, clear-after: 10s}
+    worsened-by-restart: none
+    summary: The clock of {member} differs from the others
+    description: Its Date header is more than {threshold} s from the members' median. A few seconds break Raft timing and expire tickets early.
+    blind-spot: none
+    remedy: Check the time synchronization of {host} (`chronyc tracking`). If a proxy serves its metrics, the clock may be the proxy's.
+    action: {inspect: configuration}
   server-unwatched:
     concern: bond
     worsened-by-restart: none

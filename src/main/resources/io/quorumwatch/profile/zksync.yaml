@@ -13,11 +13,15 @@ charts:
   sync-gap: {title: Blocks behind the head, signal: sync-gap}
   blocks: {title: Blocks per second, rate: commit-index}
 questions:
+  members:
+    ask: Are all nodes healthy?
+    proof: members
+    figures: ["{members-serving} working", "{who:recovering} recovering from a snapshot", "{recovery-chunks-left} of {recovery-chunks} chunks left"]
   sync:
     ask: Are the nodes in sync?
     given: service
     conditions: [sync-behind, data-diverged, main-node-unreachable]
-    also: [blocks-stopped, component-stalled, node-rolled-back]
+    also: [blocks-stopped, component-stalled, node-rolled-back, recovery-stalled, block-too-old]
     figures: ["block {commit-index}", "at most {sync-behind} behind"]
   settlement:
     ask: Do batches settle on L1 in time?
@@ -38,6 +42,11 @@ group-signals:
   rolled-back-alone: [*detail]
   block-age: [*detail]
   block-streak: [*detail]
+  # These exist only during a snapshot recovery. The progress changes with each chunk of the storage logs and of the tree.
+  recovering: [&recovery {metrics: [health_detail], how: derived, by-one-member: true}]
+  recovery-progress: [*recovery]
+  recovery-chunks: [*recovery]
+  recovery-chunks-left: [*recovery]
   # The batch that is being built. Older releases have no state_keeper component.
   open-batch:
     - {metrics: [health_detail], labels: {component: state_keeper, detail: l1_batch}}
@@ -72,7 +81,8 @@ limits:
 conditions:
   crash-loop: on
   member-booting:
-    warning: 10m
+    # In effect off, because recovery-stalled warns. While it is pending, it explains why the node does not serve.
+    warning: 3650d
     summary: "{member} is recovering from a snapshot"
     description: "Recovery can take hours. The node's APIs do not work until it completes."
 rules:
@@ -86,6 +96,15 @@ rules:
     availability: affected
     summary: "{member} reports that it is not ready"
     description: "A component is not ready, has shut down or has panicked."
+  recovery-stalled:
+    value: {unchanged: recovery-progress}
+    above: 10m
+    summary: "The snapshot recovery of {member} makes no progress"
+    description: "It has not finished a chunk for more than {threshold}."
+    blind-spot: none
+    explains: [member-booting, chain-unavailable]
+    remedy: "Search the log of {member} for snapshots_applier, and check that it reaches the snapshot's object store and its Postgres."
+    action: {inspect: [log, storage]}
   component-affected:
     value: degraded
     above: 0

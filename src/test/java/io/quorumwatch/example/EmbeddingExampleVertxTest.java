@@ -81,6 +81,7 @@ class EmbeddingExampleVertxTest {
     void everyJavaBlockOfThePageIsCompiled(Path page) throws IOException {
         String source = sourceOf(getClass())
                 + sourceOf(FleetSubscriber.class)
+                + sourceOf(ClusterFollower.class)
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/AgentOptionsVertxTest.java"))
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/RegisteredWatchersVertxTest.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/OwnWatcher.java"))

@@ -37,6 +37,9 @@ final class MockInstance extends VirtualWatch {
 
     final Map<String, String> extraMetrics = new HashMap<>();
 
+    /** How many seconds the Date header of a node is ahead. */
+    final Map<String, Integer> clocks = new HashMap<>();
+
     private int second;
     private int opened;
     private int finalized;
@@ -71,7 +74,21 @@ final class MockInstance extends VirtualWatch {
                 look(
                         stopped.contains(node)
                                 ? RecordedLooks.of(1, time(), time(), node, ScrapeFailure.REFUSED, 0, "", false)
-                                : RecordedLooks.of(1, time(), time(), node, null, 200, metrics(node), false));
+                                : new RecordedLook(
+                                        1,
+                                        time(),
+                                        time(),
+                                        node,
+                                        null,
+                                        200,
+                                        metrics(node),
+                                        false,
+                                        null,
+                                        Map.of(),
+                                        List.of(),
+                                        null,
+                                        null,
+                                        time().plusSeconds(clocks.getOrDefault(node, 0))));
             }
         }
     }

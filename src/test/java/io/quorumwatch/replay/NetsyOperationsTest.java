@@ -98,7 +98,7 @@ class NetsyOperationsTest {
         assertThat(advice("gap-repair", "22:41:55", "node-3").message()).contains("chunk_buffer_records is 0");
         assertThat(advice("gap-repair", "22:41:58.900", "node-3").reason()).isEqualTo(Reason.REPAIRS_MEMBER);
         assertThat(replay("gap-repair").firingAt(second("gap-repair", "22:42:10")))
-                .containsExactly("local-db-rebuilt");
+                .isEmpty();
     }
 
     /** The order of the loop in the manual: a Replica, the Primary, the degraded Replica, and the Elector without approval. */

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Question;
+import io.quorumwatch.health.answer.FigureText;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -49,7 +52,7 @@ class NetsyRunbookTest {
         3 | retries_total{operation="receipt_send"} | 0 | 1 | 4 | peer-retry-pressure | peer-retry-pressure | packet loss
         3 | object_storage_reads_total{result="error"} | 0 | 1 | 2 | object-storage-reads-failing | object-storage-reads-failing | Do not restart
         2 | primary_chunk_buffer_flushes_total{result="error"} | 0 | 0.2 | 2 | flushes-failing | object-storage-failing | Do not restart node-2
-        3 | local_db_rebuilds_total | 1 | 0 | 1 | local-db-rebuilt | local-db-rebuilt | data volume
+        3 | local_db_rebuilds_total | 2 | 0 | 1 | local-db-rebuilt | local-db-rebuilt | data volume
         1 | elector_primary_election_failures_total | 0 | 0.2 | 1 | primary-elections-failing | primary-election-failed | error field
         2 | primary_compaction_confirmation_failures_total | 0 | 0.01 | 16 | compaction-failing | compaction-stalled | rejects compaction
         2 | primary_snapshot_creations_total{result="error"} | 2 | 0 | 1 | snapshot-failing | snapshots-not-created | write access
@@ -267,5 +270,43 @@ class NetsyRunbookTest {
         watch.log("node-3", "\"backfilling chunk files\" from_revision=100");
         watch.log("node-3", "\"imported datafile\" last_revision=" + backfilledTo);
         watch.log("node-3", "loading_stage_completed stage=backfill result=success");
+    }
+
+    @Test
+    void theDeregisteredNodeIsNamedFromTheElectorsLog() {
+        watch.log("node-1", "node_deregistered target_node_id=node-3 member_id=3 trigger=auto reason=timeout");
+        cluster.export("node-1", "netsy_elector_auto_deregistrations_total", 1, 0.1);
+
+        expect(1, "node-deregistered", "node-deregistered", "network of node-3");
+    }
+
+    @Test
+    void theAnswersShowSlowStagesRebuildsAndFailedContacts() {
+        cluster.export("node-3", "netsy_local_db_rebuilds_total", 1, 0);
+        cluster.export("node-1", "netsy_elector_primary_election_contacts_total{result=\"failure\"}", 4, 0);
+        for (String stage :
+                List.of("netsy_primary_chunk_buffer_flush_duration_seconds", "netsy_primary_drain_duration_seconds")) {
+            cluster.export("node-2", stage + "_sum", 14, 0);
+            cluster.export("node-2", stage + "_count", 2, 0);
+        }
+        watch.watchFor(Duration.ofMinutes(1));
+        assertThat(figures())
+                .contains(
+                        "a flush took 7.0 s on node-2",
+                        "a drain took 7.0 s on node-2",
+                        "in the last hour: 1",
+                        "this Elector: 4");
+        assertThat(watch.fired()).isEmpty();
+
+        watch.watchFor(Duration.ofMinutes(15));
+        assertThat(figures()).doesNotContain(" took ");
+    }
+
+    private String figures() {
+        FigureText text = new FigureText(watch.snapshot(), watch.snapshot().at());
+        return Question.of(watch.clusterState().plan().catalogue()).stream()
+                .map(text::of)
+                .toList()
+                .toString();
     }
 }

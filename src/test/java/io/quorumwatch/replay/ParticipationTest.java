@@ -15,6 +15,10 @@ class ParticipationTest {
 
     private final MockInstance instance = new MockInstance();
 
+    ParticipationTest() {
+        instance.clientBundles = 2;
+    }
+
     private void rounds(int participants, int minutes) {
         instance.participants = participants;
         instance.run(60 * minutes);
@@ -69,5 +73,16 @@ class ParticipationTest {
         rounds(usual, 2);
 
         assertThat(instance.fired()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, 8, true", "6, 2, true", "40, 20, false", "3, 1, false"})
+    void participantsAreComparedWithTheRegisteredClients(int registered, int participants, boolean warns) {
+        instance.clientBundles = registered;
+        rounds(participants, 7);
+        assertThat(instance.firing().contains("participants-missing")).isEqualTo(warns);
+
+        rounds(registered, 2);
+        assertThat(instance.firing()).isEmpty();
     }
 }

@@ -134,7 +134,7 @@ class ZksyncFaultsTest {
         components.remove("sync_state");
         watchFor(Duration.ofHours(4));
 
-        assertThat(watch.fired()).containsExactly("chain-unavailable", "member-booting");
+        assertThat(watch.fired()).containsExactly("chain-unavailable", "recovery-stalled");
         assertThat(incident().severity()).isEqualTo(Severity.PAGE);
         assertThat(incident().conditions().get(0).condition()).isEqualTo("cluster-not-ready");
     }

@@ -6,6 +6,8 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Question;
+import io.quorumwatch.health.answer.FigureText;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -85,6 +87,9 @@ class ZksyncOutagesTest {
                                 1000,
                                 "prev_l2_block_timestamp",
                                 sealedAt.getEpochSecond())));
+        if (member.equals("main")) {
+            components.remove("snapshot_recovery");
+        }
         switch (node) {
             case UNREADY -> components.put("database", JsonObject.of("status", "not_ready"));
             case RECOVERING -> components.put("snapshot_recovery", JsonObject.of("status", "affected"));
@@ -247,6 +252,28 @@ class ZksyncOutagesTest {
         run(9 * MINUTES, Node.RECOVERING);
         assertThat(watch.fired()).isEmpty();
         run(2 * MINUTES, Node.RECOVERING);
-        assertThat(watch.fired()).containsExactly("member-booting");
+        assertThat(watch.fired()).containsExactly("recovery-stalled");
+    }
+
+    @Test
+    void aSnapshotRecoveryShowsItsProgressAndWarnsOnlyWhenThatStops() {
+        run(MINUTES, Node.READY);
+        for (int left = 20; left > 12; left--) {
+            Map<String, Integer> chunks =
+                    Map.of("storage_logs_chunk_count", 20, "storage_logs_chunks_left_to_process", left);
+            extra = JsonObject.of("snapshot_recovery", JsonObject.of("status", "affected", "details", chunks));
+            run(8 * MINUTES, Node.READY);
+        }
+        assertThat(watch.fired()).isEmpty();
+        Question members = Question.of(watch.clusterState().plan().catalogue()).get(1);
+        assertThat(new FigureText(watch.snapshot(), now).of(members))
+                .contains("external recovering", "13 of 20 chunks left");
+
+        run(3 * MINUTES, Node.READY);
+        assertThat(watch.firing()).containsExactly("recovery-stalled");
+
+        extra = JsonObject.of();
+        run(2 * MINUTES, Node.READY);
+        assertThat(watch.firing()).isEmpty();
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.profile.mosaik;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.ConditionSpec;
@@ -18,12 +19,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Evaluates {@code participants-low}: the latest rounds have far fewer participants than those of the last hour. */
+/** Compares the participants of the latest rounds with those of the last hour, and with the registered clients. */
 public final class ParticipationRules implements Rules {
 
     private static final String BASELINE = "baseline_participants";
 
+    /** Fewer clients than this may simply be idle. */
+    private static final int MIN_MISSING = 3;
+
     private final ConditionSpec condition;
+    private final ConditionSpec missing;
     private final ParticipationHistory history;
     private final Set<String> followed = new HashSet<>();
 
@@ -34,6 +39,7 @@ public final class ParticipationRules implements Rules {
 
     public ParticipationRules(WatchPlan plan) {
         condition = plan.catalogue().require("participants-low");
+        missing = plan.catalogue().require("participants-missing");
         history = new ParticipationHistory(plan.terms().roundPeriod());
     }
 
@@ -79,8 +85,10 @@ public final class ParticipationRules implements Rules {
         if (followed.isEmpty() || Double.isNaN(recent)) {
             UnknownReason reason = followed.isEmpty() ? UnknownReason.NO_SIGNAL : UnknownReason.NEEDS_TIME;
             findings.reportUnknown(condition, null, reason, Map::of);
+            findings.reportUnknown(missing, null, reason, Map::of);
             return;
         }
+        compareWithRegistry(recent, now, view, findings);
         double baseline = Math.max(history.baseline(), now.isBefore(restoredUntil) ? restoredBaseline : 0);
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
                 .number("recent_participants", recent)
@@ -92,5 +100,29 @@ public final class ParticipationRules implements Rules {
         } else {
             findings.reportFalse(condition, null, evidence);
         }
+    }
+
+    private void compareWithRegistry(double recent, Instant now, ClusterView view, Findings findings) {
+        double registered = view.members().stream()
+                .filter(member -> member.seen(now))
+                .mapToDouble(member -> member.signals().get(Signal.CLIENTS_REGISTERED))
+                .filter(Double::isFinite)
+                .max()
+                .orElse(Double.NaN);
+        if (Double.isNaN(registered)) {
+            findings.reportUnknown(missing, null, UnknownReason.NO_SIGNAL, Map::of);
+            return;
+        }
+        boolean few = registered - recent >= MIN_MISSING
+                && recent < registered * view.plan().limit("participants-missing-share");
+        findings.reportSeen(
+                few,
+                missing,
+                null,
+                now,
+                () -> new Evidence()
+                        .number("recent_participants", recent)
+                        .number("registered_clients", registered)
+                        .get());
     }
 }

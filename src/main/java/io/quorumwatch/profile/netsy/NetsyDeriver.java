@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class NetsyDeriver implements Deriver {
 
     /** Families that are read beyond those that the profile names. */
-    public static final List<String> FAMILIES = NetsyPage.FAMILIES;
+    public static final List<String> FAMILIES = Stream.concat(NetsyPage.FAMILIES.stream(), SlowStages.FAMILIES.stream())
+            .distinct()
+            .toList();
 
     private final @Nullable String configuredId;
     private final ReplicationStreams streams;
@@ -37,6 +40,7 @@ public final class NetsyDeriver implements Deriver {
     private final Map<String, StorageErrors> storageErrors = new HashMap<>();
     private final Map<String, Rebuilds> rebuilds = new HashMap<>();
     private final Map<String, Flushes> flushes = new HashMap<>();
+    private final Map<String, SlowStages> stages = new HashMap<>();
     private final StorageGap storageGap = new StorageGap();
     private final int configuredSize;
     private int memberCount;
@@ -57,7 +61,8 @@ public final class NetsyDeriver implements Deriver {
         NetsyPage said = NetsyPage.of(page, now);
         if (restarted) {
             storageErrors.remove(member);
-            rebuilds.remove(member);
+            rebuildsOf(member).restarted();
+            stages.remove(member);
             flushes.remove(member);
             storageGap.restarted(member);
         }
@@ -100,14 +105,22 @@ public final class NetsyDeriver implements Deriver {
         signals.set("required-receipts", said.requiredReceipts(size));
         double uptime = now.getEpochSecond() - NetsyPage.sum(page, "netsy_process_start_time_seconds");
         signals.set("uptime", uptime);
-        signals.set(
-                "rebuild-age",
-                rebuilds.computeIfAbsent(member, name -> new Rebuilds())
-                        .age(NetsyPage.sum(page, "netsy_local_db_rebuilds_total"), uptime, now));
+        Rebuilds rebuilt = rebuildsOf(member);
+        rebuilt.update(NetsyPage.sum(page, "netsy_local_db_rebuilds_total"), uptime, now);
+        signals.set("rebuild-age", rebuilt.age(now));
+        signals.set("recent-rebuilds", rebuilt.inLastHour());
+        stages.computeIfAbsent(member, name -> new SlowStages()).update(page, uptime, now, signals);
+        if (said.loading()) {
+            signals.set(page.samples(NetsyPage.STAGES).isEmpty() ? "registering" : "backfilling", 1);
+        }
         signals.set("flush-wait", said.active() ? NetsyPage.sum(page, "netsy_primary_chunk_buffer_age_seconds") : 0);
         signals.set(
                 "receipt-delay", streams.receiptDelay(NetsyPage.sum(page, "netsy_replica_receipt_age_seconds"), now));
         return signals;
+    }
+
+    private Rebuilds rebuildsOf(String member) {
+        return rebuilds.computeIfAbsent(member, name -> new Rebuilds());
     }
 
     private void addStorageSignals(String member, PageIndex page, Instant now, Signals.Builder signals) {
@@ -157,6 +170,7 @@ public final class NetsyDeriver implements Deriver {
         streams.keepOnly(members);
         storageErrors.keySet().retainAll(members);
         rebuilds.keySet().retainAll(members);
+        stages.keySet().retainAll(members);
         flushes.keySet().retainAll(members);
         storageGap.keepOnly(members);
         memberCount = members.isEmpty() ? memberCount : members.size();

@@ -40,7 +40,7 @@ record NetsyPage(
     private static final String STREAMS = "netsy_primary_replication_streams";
     private static final String ELECTIONS = "netsy_elector_primary_elections_total";
 
-    private static final String STAGES = "netsy_loading_stage_duration_seconds_count";
+    static final String STAGES = "netsy_loading_stage_duration_seconds_count";
     private static final Pattern STATIC_QUORUM = Pattern.compile("static:(\\d{1,6})");
 
     /** All that is read. */

@@ -57,6 +57,7 @@ public final class ClusterReader implements LookReader {
     private final PeerNames names;
     private final @Nullable SilentLinks silentLinks;
     private final @Nullable ClusterPeers peers;
+    private final @Nullable ClockSkews clocks;
     private Instant newest = Instant.MIN;
 
     /** Creates a reader for which a scrape fails if it has the signature of another system. */
@@ -73,6 +74,10 @@ public final class ClusterReader implements LookReader {
         if (peers != null) {
             peers.change(cluster, group(cluster));
         }
+        this.clocks =
+                profile.namedSignals().stream().anyMatch(signal -> signal.name().equals(ClockSkews.SIGNAL))
+                        ? new ClockSkews()
+                        : null;
         LinkRule links = profile.links();
         this.silentLinks = links == null || links.heard() == null
                 ? null
@@ -92,6 +97,11 @@ public final class ClusterReader implements LookReader {
     @Override
     public ProbePlan probes() {
         return deriver.probes();
+    }
+
+    @Override
+    public boolean readsDate() {
+        return clocks != null;
     }
 
     @Override
@@ -126,6 +136,9 @@ public final class ClusterReader implements LookReader {
         memories.keySet().retainAll(members);
         names.change(group(cluster));
         deriver.keepOnly(members);
+        if (clocks != null) {
+            clocks.keepOnly(members);
+        }
         if (peers != null) {
             peers.change(cluster, group(cluster));
         }
@@ -170,6 +183,7 @@ public final class ClusterReader implements LookReader {
         newest = look.answeredAt();
         String member = look.member().name();
         String role = look.member().role();
+        double skew = clocks == null ? Double.NaN : clocks.update(look);
         if (look.failure() != null && (peers == null || !peers.explainsRejection(look))) {
             deriver.scrapeFailed(look);
             if (peers != null) {
@@ -220,6 +234,9 @@ public final class ClusterReader implements LookReader {
         }
         Derivation derivation = deriver.derive(look, page, restarted);
         Signals.Builder signals = signals(look, page, derivation, memory);
+        if (!Double.isNaN(skew)) {
+            signals.set(ClockSkews.SIGNAL, skew);
+        }
         Map<String, Boolean> links = profile.groupRoles().contains(role)
                 ? links(member, page, derivation, memory, signals, look.answeredAt())
                 : Map.of();

@@ -125,9 +125,23 @@ public final class ZksyncDeriver implements Deriver {
         signals.set(OlderDataDiagnosis.SIGNAL, alone ? 1 : 0);
         signals.set("block-age", Double.isNaN(node.head) ? Double.NaN : age(lastBlockAt, now));
         signals.set("block-streak", node.streak);
+        if (health.isRecovering()) {
+            addRecovery(health, signals);
+        }
         details.put(look.member().name(), new DetailBoard.MemberDetails(health.export(), null, Stream::empty));
         String complaint = complaint(node, health, stalls, rollback, now);
         return new Derivation(Scope.ALL, signals.build(), null, null, Map.of(), complaint, false);
+    }
+
+    private static void addRecovery(NodeHealth health, Signals.Builder signals) {
+        String left = "storage_logs_chunks_left_to_process";
+        signals.set("recovering", 1);
+        signals.set("recovery-chunks", health.detail(NodeHealth.RECOVERY, "storage_logs_chunk_count"));
+        signals.set("recovery-chunks-left", health.detail(NodeHealth.RECOVERY, left));
+        signals.set(
+                "recovery-progress",
+                health.detailsOf(NodeHealth.TREE).getOrDefault("recovered_chunk_count", 0.0)
+                        - health.detailsOf(NodeHealth.RECOVERY).getOrDefault(left, 0.0));
     }
 
     private void followHead(Node node, NodeHealth health, Instant now) {

@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param explanation the server's own text for an error status, as one short line without our credentials; null if it gave none
  * @param checks the latest client check of each kind
  * @param cause the failure as a type; null exactly if {@code failure} is
+ * @param date the {@code Date} header of the response; null if it has none
  */
 public record Look(
         String watched,
@@ -43,13 +44,48 @@ public record Look(
         Map<String, JsonResponse> responses,
         @Nullable String explanation,
         List<ClientCheck> checks,
-        @Nullable RequestFailure cause) {
+        @Nullable RequestFailure cause,
+        @Nullable Instant date) {
 
     public Look {
         responses = Map.copyOf(responses);
         if (cause == null && failure != null) {
             cause = RequestFailure.fromText(failure, error);
         }
+    }
+
+    /** A scrape without a date. */
+    public Look(
+            String watched,
+            MemberConfig member,
+            Instant askedAt,
+            Instant answeredAt,
+            @Nullable ScrapeFailure failure,
+            @Nullable String error,
+            Page page,
+            boolean extra,
+            @Nullable ByteBuffer body,
+            @Nullable ProbeResult probe,
+            Map<String, JsonResponse> responses,
+            @Nullable String explanation,
+            List<ClientCheck> checks,
+            @Nullable RequestFailure cause) {
+        this(
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                probe,
+                responses,
+                explanation,
+                checks,
+                cause,
+                null);
     }
 
     /** Recovers the cause from {@code failure} and {@code error}. */
@@ -181,29 +217,35 @@ public record Look(
 
     /** A copy that carries the given probe. */
     public Look withProbe(@Nullable ProbeResult latest) {
-        return with(latest, responses, explanation, checks);
+        return with(latest, responses, explanation, checks, date);
     }
 
     /** A copy that carries the given responses. */
     public Look withResponses(Map<String, JsonResponse> others) {
-        return with(probe, others, explanation, checks);
+        return with(probe, others, explanation, checks, date);
     }
 
     /** A copy that carries the server's text for an error status. */
     public Look withExplanation(@Nullable String text) {
-        return with(probe, responses, text, checks);
+        return with(probe, responses, text, checks, date);
     }
 
     /** A copy that carries the given checks. */
     public Look withChecks(List<ClientCheck> latest) {
-        return latest.equals(checks) ? this : with(probe, responses, explanation, latest);
+        return latest.equals(checks) ? this : with(probe, responses, explanation, latest, date);
+    }
+
+    /** A copy that carries the given {@code Date} header. */
+    public Look withDate(@Nullable Instant sent) {
+        return with(probe, responses, explanation, checks, sent);
     }
 
     private Look with(
             @Nullable ProbeResult probed,
             Map<String, JsonResponse> json,
             @Nullable String text,
-            List<ClientCheck> checked) {
+            List<ClientCheck> checked,
+            @Nullable Instant sent) {
         return new Look(
                 watched,
                 member,
@@ -218,6 +260,7 @@ public record Look(
                 json,
                 text,
                 checked,
-                cause);
+                cause,
+                sent);
     }
 }

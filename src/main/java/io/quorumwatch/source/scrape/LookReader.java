@@ -67,4 +67,9 @@ public interface LookReader {
 
     /** What the look says about the member. */
     MemberReading read(Look look);
+
+    /** Whether it needs {@link Look#date}. */
+    default boolean readsDate() {
+        return false;
+    }
 }

@@ -38,6 +38,13 @@ final class MemberClock {
         }
     }
 
+    /** The header of the latest response that came after this time; null if there is none, or it is no date. */
+    @Nullable
+    Instant dateSince(long nanos) {
+        Date sent = date == null || receivedNanos - nanos < 0 ? null : DateFormatter.parseHttpDate(date);
+        return sent == null ? null : sent.toInstant();
+    }
+
     /** Returns the failure itself, unless only the agent's clock makes the certificate invalid. */
     RequestFailure review(RequestFailure failure) {
         Instant limit = TlsFailures.validityLimit(failure);

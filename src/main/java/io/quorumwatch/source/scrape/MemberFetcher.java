@@ -153,7 +153,7 @@ final class MemberFetcher {
                 bytes += reply.fetched().bytes();
             }
             return new Result(
-                    join(replies, startedAt, extra),
+                    withDate(join(replies, startedAt, extra), startedNanos),
                     bytes,
                     Duration.ofNanos(shared.clock().nanos() - startedNanos));
         });
@@ -166,6 +166,12 @@ final class MemberFetcher {
 
     void close() {
         requests.forEach(request -> request.connection.close());
+    }
+
+    private Look withDate(Look scrape, long startedNanos) {
+        return shared.reader().readsDate() && scrape.failure() == null
+                ? scrape.withDate(memberClock.dateSince(startedNanos))
+                : scrape;
     }
 
     private Look join(List<Reply> replies, Instant startedAt, boolean extra) {
