@@ -23,9 +23,9 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
             Condition.NO_SERVING_MEMBER.key(),
             Condition.WATCHER_BLIND.key());
 
-    /** Clients fail in these, and may also have lost data. */
-    private static final Set<String> LOST_HISTORY =
-            Set.of(Condition.HISTORY_REWRITTEN.key(), Condition.HISTORY_DIVERGING.key(), Condition.HISTORY_LOST.key());
+    /** These put data at risk even in a profile that counts them as downtime. */
+    private static final Set<String> DIVERGENCE =
+            Set.of(Condition.LEADER_MULTIPLE.key(), Condition.HISTORY_REWRITTEN.key(), Condition.HISTORY_DIVERGING.key(), Condition.HISTORY_LOST.key());
 
     public static HealthPolicy of(WatchPlan plan) {
         return new HealthPolicy(plan.catalogue(), plan.cluster().options().notReadyOnPage());
@@ -60,7 +60,7 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
         // The recovery period only prevents flapping. It holds a risk to data, but outlasts neither an outage nor a
         // mere doubt.
         boolean ended = verdict.recovering()
-                && !LOST_HISTORY.contains(verdict.condition())
+                && !DIVERGENCE.contains(verdict.condition())
                 && (stopsService(verdict.condition())
                         || catalogue.availability(verdict.condition()) == Availability.UNKNOWN);
         return affectsAvailability(verdict.condition())

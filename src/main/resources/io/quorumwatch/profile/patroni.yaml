@@ -180,6 +180,14 @@ conditions:
 
 restarts: none
 
+questions:
+  replication:
+    ask: Does replication keep up?
+    given: service
+    conditions: [member-lagging]
+    also: [replica-not-streaming, replay-stalled, replay-behind, sync-standby-missing, partition, bond-missing, catch-up-stuck, commit-frozen]
+    figures: ["lag {lag}"]
+
 rules:
   postgres-stopped:
     value: in-group

@@ -140,6 +140,13 @@ conditions:
 
 restarts: none
 
+questions:
+  leader:
+    ask: Is there one {term:leader}?
+    proof: leader
+    also: [leader-lookup-failing]
+    figures: ["{leader}"]
+
 rules:
   node-sealed:
     value: in-group

@@ -21,31 +21,17 @@ class HealthPolicyTest {
     @Test
     void onEveryProfileOnlyARiskToDataHoldsTheProbeThroughItsRecoveryPeriod() {
         Profiles profiles = Profiles.load();
-        Set<String> holding = new TreeSet<>();
+        Set<String> risks = Set.of("corruption-alarm", "cross-safety-violated", "data-diverged", "finality-violated", "history-diverging",
+                "history-rewritten", "leader-multiple", "message-invalid", "message-undeclared", "own-cluster", "primary-without-lock", "revision-diverged");
         for (String profile : profiles.names()) {
             Catalogue catalogue = profiles.profile(profile).catalogue();
-            catalogue.conditions().stream()
-                    .filter(catalogue::enables)
-                    // It is derived from health, and no input to it.
-                    .filter(condition -> condition != Condition.CLUSTER_NOT_READY)
-                    .filter(condition -> new HealthPolicy(catalogue, false).addsOutage(recovering(condition)))
-                    .forEach(condition -> holding.add(condition.key()));
+            HealthPolicy policy = new HealthPolicy(catalogue, false);
+            assertThat(catalogue.conditions())
+                    .filteredOn(condition -> catalogue.enables(condition) && policy.meansOutage(condition.key()))
+                    .allSatisfy(condition -> assertThat(policy.addsOutage(recovering(condition)))
+                            .as("%s of %s", condition.key(), profile)
+                            .isEqualTo(risks.contains(condition.key())));
         }
-
-        assertThat(holding)
-                .containsExactly(
-                        "corruption-alarm",
-                        "cross-safety-violated",
-                        "data-diverged",
-                        "finality-violated",
-                        "history-diverging",
-                        "history-rewritten",
-                        "leader-multiple",
-                        "message-invalid",
-                        "message-undeclared",
-                        "own-cluster",
-                        "primary-without-lock",
-                        "revision-diverged");
     }
 
     private static Verdict recovering(ConditionSpec condition) {

@@ -127,21 +127,21 @@ public final class Answers {
 
     /** The active conditions that a yes would contradict: those that the question lists, and those about the same thing as its proof. */
     private Stream<Objection> contradictions(Question question) {
-        // The proof has a line for each of the others.
-        List<String> working = values.group().stream().filter(values::works).toList();
+        List<String> group = question.proof() == Question.Proof.MEMBERS ? values.group() : List.of();
         return cluster.table().entries().stream()
                 .filter(VerdictEntry::hurts)
-                .filter(entry -> question.also().contains(entry.condition())
-                        || (question.shows(Question.Computed.BACKUP_AGE) && BACKUP.contains(entry.condition()))
-                        || switch (question.proof()) {
-                            case LEADER -> entry.verdict().concern() == Concern.LEADER;
-                            // A message is the chain's fault, and not that of the node that shows it.
-                            case MEMBERS ->
-                                entry.verdict().concern() != Concern.MESSAGE
-                                        && entry.subject() != null
-                                        && working.contains(entry.subject());
-                            case NONE, SERVICE, ROUNDS -> false;
-                        })
+                .filter(entry -> {
+                    String subject = entry.subject();
+                    Concern concern = entry.verdict().concern();
+                    boolean listed = question.also().contains(entry.condition());
+                    if (subject != null && group.contains(subject)) {
+                        // The proof names a member that does not work. A message is the fault of its chain, not of a node.
+                        return values.works(subject) && (listed || concern != Concern.MESSAGE);
+                    }
+                    return listed
+                            || (question.proof() == Question.Proof.LEADER && concern == Concern.LEADER)
+                            || (BACKUP.contains(entry.condition()) && question.shows(Question.Computed.BACKUP_AGE));
+                })
                 .flatMap(this::whileFiring);
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.health.answer;
 
+import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.health.ClusterSnapshot;
@@ -21,7 +22,7 @@ public final class AnswerPromises {
                     "member-.*|crash-loop|node-(behind|catching-up|forked|rolled-back)|.*-head-stale|clock-skewed|recovery-stalled",
             "leader", "leader-.*|elect.*|split-brain-risk",
             "replication",
-                    "member-(lagging|hung)|catch-up-stuck|partition|commit-frozen|history-.*|replica.*|apply-stalled|revision-diverged",
+                    "member-(lagging|hung)|catch-up-stuck|partition|commit-frozen|history-.*|replica.*|apply-stalled|replay-.*|revision-diverged",
             "clients", "participants-.*|clients-missing",
             "storage", "object-storage-.*|flushes-failing|storage-retry-pressure",
             "compaction", "compaction-.*",
@@ -40,6 +41,8 @@ public final class AnswerPromises {
         checkedAt.put(cluster.name(), now);
         List<String> firing = cluster.table().entries().stream()
                 .filter(entry -> entry.hurts() && entry.verdict().firing())
+                // zipnet's question is about its committee.
+                .filter(entry -> !Set.of("aggregator", "client").contains(String.valueOf(entry.verdict().text("role"))))
                 .map(VerdictEntry::condition)
                 .toList();
         if (firing.isEmpty() && cluster.state().service(now).serves()) {
