@@ -24,8 +24,11 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
             Condition.WATCHER_BLIND.key());
 
     /** These put data at risk even in a profile that counts them as downtime. */
-    private static final Set<String> DIVERGENCE =
-            Set.of(Condition.LEADER_MULTIPLE.key(), Condition.HISTORY_REWRITTEN.key(), Condition.HISTORY_DIVERGING.key(), Condition.HISTORY_LOST.key());
+    private static final Set<String> DIVERGENCE = Set.of(
+            Condition.LEADER_MULTIPLE.key(),
+            Condition.HISTORY_REWRITTEN.key(),
+            Condition.HISTORY_DIVERGING.key(),
+            Condition.HISTORY_LOST.key());
 
     public static HealthPolicy of(WatchPlan plan) {
         return new HealthPolicy(plan.catalogue(), plan.cluster().options().notReadyOnPage());

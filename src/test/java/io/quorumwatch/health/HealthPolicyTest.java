@@ -7,13 +7,11 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Catalogue;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.profile.Profiles;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class HealthPolicyTest {
@@ -21,8 +19,19 @@ class HealthPolicyTest {
     @Test
     void onEveryProfileOnlyARiskToDataHoldsTheProbeThroughItsRecoveryPeriod() {
         Profiles profiles = Profiles.load();
-        Set<String> risks = Set.of("corruption-alarm", "cross-safety-violated", "data-diverged", "finality-violated", "history-diverging",
-                "history-rewritten", "leader-multiple", "message-invalid", "message-undeclared", "own-cluster", "primary-without-lock", "revision-diverged");
+        Set<String> risks = Set.of(
+                "corruption-alarm",
+                "cross-safety-violated",
+                "data-diverged",
+                "finality-violated",
+                "history-diverging",
+                "history-rewritten",
+                "leader-multiple",
+                "message-invalid",
+                "message-undeclared",
+                "own-cluster",
+                "primary-without-lock",
+                "revision-diverged");
         for (String profile : profiles.names()) {
             Catalogue catalogue = profiles.profile(profile).catalogue();
             HealthPolicy policy = new HealthPolicy(catalogue, false);

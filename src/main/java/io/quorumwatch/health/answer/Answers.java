@@ -135,7 +135,8 @@ public final class Answers {
                     Concern concern = entry.verdict().concern();
                     boolean listed = question.also().contains(entry.condition());
                     if (subject != null && group.contains(subject)) {
-                        // The proof names a member that does not work. A message is the fault of its chain, not of a node.
+                        // The proof names a member that does not work. A message is the fault of its chain, not of a
+                        // node.
                         return values.works(subject) && (listed || concern != Concern.MESSAGE);
                     }
                     return listed

@@ -1,6 +1,5 @@
 package io.quorumwatch.health.answer;
 
-import java.util.Set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.health.ClusterSnapshot;
@@ -10,6 +9,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What the answers promise at every moment of every recording. */
 public final class AnswerPromises {
@@ -42,7 +42,8 @@ public final class AnswerPromises {
         List<String> firing = cluster.table().entries().stream()
                 .filter(entry -> entry.hurts() && entry.verdict().firing())
                 // zipnet's question is about its committee.
-                .filter(entry -> !Set.of("aggregator", "client").contains(String.valueOf(entry.verdict().text("role"))))
+                .filter(entry -> !Set.of("aggregator", "client")
+                        .contains(String.valueOf(entry.verdict().text("role"))))
                 .map(VerdictEntry::condition)
                 .toList();
         if (firing.isEmpty() && cluster.state().service(now).serves()) {
