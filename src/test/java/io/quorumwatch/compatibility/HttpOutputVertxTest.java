@@ -82,7 +82,8 @@ class HttpOutputVertxTest {
                     "826ebd22/http/",
                     "72312fcd/http/",
                     "0a97c88f/http/",
-                    "cb43af44/http/")) {
+                    "cb43af44/http/",
+                    "e58e805a/http/")) {
                 Path file = Released.file(directory + fixture.getValue() + ".json");
                 fields.addAll(fields(fixture.getKey(), JSON.readTree(file.toFile())));
             }
@@ -94,7 +95,8 @@ class HttpOutputVertxTest {
                 + Files.readString(Released.file("826ebd22/series.txt"))
                 + Files.readString(Released.file("72312fcd/series.txt"))
                 + Files.readString(Released.file("0a97c88f/series.txt"))
-                + Files.readString(Released.file("cb43af44/series.txt")));
+                + Files.readString(Released.file("cb43af44/series.txt"))
+                + Files.readString(Released.file("e58e805a/series.txt")));
 
         Eventually.passes("every released field and series is seen", Waiting.LIMIT, () -> {
             for (String path : FIXTURES.keySet()) {

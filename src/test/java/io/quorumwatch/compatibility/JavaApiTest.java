@@ -34,7 +34,8 @@ class JavaApiTest {
                 "api-826ebd22.jar",
                 "api-72312fcd.jar",
                 "api-0a97c88f.jar",
-                "api-cb43af44.jar"
+                "api-cb43af44.jar",
+                "api-e58e805a.jar"
             })
     void keepsEveryReleasedClassAndMember(String release) throws Exception {
         Options options = Options.newDefault();

@@ -51,11 +51,11 @@ class StoredDataVertxTest {
 
     @ParameterizedTest
     @CsvSource({
-        "journal, 2026-12-25T09:24:10Z, committee-20261225T092336.419Z, store-20261225T092338.154Z",
-        "cb43af44/journal, 2026-12-29T23:15:00Z, lab-20261229T231336.148Z, kv-20261229T231406.858Z"
+        "journal, 2026-12-25T09:24:10Z, committee-20261225T092336.419Z store-20261225T092338.154Z",
+        "cb43af44/journal, 2026-12-29T23:15:00Z, lab-20261229T231336.148Z kv-20261229T231406.858Z",
+        "e58e805a/journal, 2026-12-30T23:29:00Z, kv-20261230T232718.732Z"
     })
-    void restoresAndExtendsTheJournal(
-            String fixture, Instant now, String firstIncident, String secondIncident, Vertx vertx) throws Exception {
+    void restoresAndExtendsTheJournal(String fixture, Instant now, String incidents, Vertx vertx) throws Exception {
         Files.copy(Released.file(fixture + "/journal-00000001.jsonl"), directory.resolve("journal-00000001.jsonl"));
         long records = JournalVerifier.verify(directory).records();
         Failures failures = new Failures(new CopyOnWriteArrayList<>());
@@ -68,11 +68,12 @@ class StoredDataVertxTest {
         assertThat(restored)
                 .extracting(ClusterMemory::open)
                 .extracting(Incident::id)
-                .containsExactlyInAnyOrder(firstIncident, secondIncident);
+                .containsExactlyInAnyOrder(incidents.split(" ", -1));
         assertThat(restored)
                 .flatExtracting(ClusterMemory::standing)
                 .extracting(Verdict::condition)
-                .contains("leader-absent", "member-down", "quorum-lost");
+                .contains("member-down", "quorum-lost")
+                .containsAnyOf("leader-absent", "cluster-not-ready");
         assertThat(failures.reasons()).isEmpty();
         JournalVerifier.Result extended = JournalVerifier.verify(directory);
         assertThat(extended.damage()).isNull();

@@ -5,15 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReleasedDeliveriesTest {
 
-    @Test
-    void anOpenOutageKeepsItsDeduplicationKey(@TempDir Path journal) throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"cb43af44", "e58e805a"})
+    void anOpenOutageKeepsItsDeduplicationKey(String release, @TempDir Path journal) throws IOException {
         Files.copy(
-                Path.of("src/test/resources/released/cb43af44/journal/deliveries.jsonl"),
+                Path.of("src/test/resources/released", release, "journal/deliveries.jsonl"),
                 journal.resolve(DeliveryFile.NAME));
         Files.createFile(journal.resolve(DeliveryFile.MARKER));
         DeliveryFile file = new DeliveryFile(journal);
