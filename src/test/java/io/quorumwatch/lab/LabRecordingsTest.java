@@ -1,18 +1,20 @@
 package io.quorumwatch.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
 import io.quorumwatch.lab.score.Truth;
+import io.quorumwatch.replay.GoldenFiles;
 import io.quorumwatch.testing.RecordingIndex;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -57,22 +59,17 @@ class LabRecordingsTest {
         return trials;
     }
 
-    /** A trial lists its known misses in {@code misses.txt}, so that a fix shows as well as a regression. {@code UPDATE_GOLDEN=1} rewrites it. */
+    /** A trial lists its known misses in {@code misses.txt}, so that a fix shows as well as a regression. {@code UPDATE_GOLDEN=results} rewrites it. */
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("trialsOfOtherSystems")
     void hasOnlyTheKnownMisses(String system, Path trial) throws IOException {
         Path known = trial.resolve("misses.txt");
         Score score = TrialFiles.score(trial, Systems.named(system, Path.of(system)), true);
-        List<String> misses = score.misses().stream().map(Score.Miss::detail).toList();
-        if (System.getenv("UPDATE_GOLDEN") != null) {
-            Files.deleteIfExists(known);
-            if (!misses.isEmpty()) {
-                Files.write(known, misses);
-            }
-        }
-        assertThat(misses)
+        String misses =
+                score.misses().stream().map(miss -> miss.detail() + "\n").collect(Collectors.joining());
+        assertThatCode(() -> GoldenFiles.fromEnvironment().verify(GoldenFiles.Kind.MISSES, known, misses))
                 .as("%s", Report.timeline(score))
-                .containsExactlyElementsOf(Files.exists(known) ? Files.readAllLines(known) : List.of());
+                .doesNotThrowAnyException();
         assertThat(score.members().scored()).isPositive();
     }
 

@@ -1,7 +1,5 @@
 package io.quorumwatch.replay;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
@@ -9,8 +7,8 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.replay.GoldenFiles.Kind;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,16 +22,16 @@ import java.util.stream.Collectors;
 
 /**
  * The results of one recording, compared with golden files so that no change to them goes unnoticed. Each kind of result has its own
- * directory, so a change of wording hides no change of verdicts. Set UPDATE_GOLDEN to rewrite the files, and review their diff.
+ * directory, so a change of wording hides no change of verdicts. {@link GoldenFiles} says how to rewrite them.
  */
 public final class PinnedResults {
 
     private static final Path RECORDINGS = Path.of("src/test/resources");
 
-    private final Golden verdicts = new Golden("replay");
-    private final Golden causes = new Golden("causes");
-    private final Golden advice = new Golden("advice");
-    private final Golden messages = new Golden("messages");
+    private final Golden verdicts = new Golden("replay", Kind.VERDICTS);
+    private final Golden causes = new Golden("causes", Kind.CAUSES);
+    private final Golden advice = new Golden("advice", Kind.ADVICE);
+    private final Golden messages = new Golden("messages", Kind.MESSAGES);
     private Instant start;
 
     public void add(HealthChange change) {
@@ -115,10 +113,12 @@ public final class PinnedResults {
         private record Entry(Instant at, String topic, String value) {}
 
         private final Path directory;
+        private final Kind kind;
         private final Map<String, String> latest = new HashMap<>();
         private final List<Entry> entries = new ArrayList<>();
 
-        Golden(String directory) {
+        Golden(String directory, Kind kind) {
+            this.kind = kind;
             this.directory = RECORDINGS.resolve("golden").resolve(directory);
         }
 
@@ -142,14 +142,7 @@ public final class PinnedResults {
                     .sorted(Comparator.comparingLong(this::second).thenComparing(Entry::topic))
                     .map(each -> String.format(Locale.ROOT, "%6d %s: %s\n", second(each), each.topic(), each.value()))
                     .collect(Collectors.joining());
-            if (System.getenv("UPDATE_GOLDEN") != null) {
-                Files.createDirectories(directory);
-                Files.deleteIfExists(file);
-                if (!text.isEmpty()) {
-                    Files.writeString(file, text);
-                }
-            }
-            assertThat(text).as("%s", file).isEqualTo(Files.exists(file) ? Files.readString(file) : "");
+            GoldenFiles.fromEnvironment().verify(kind, file, text);
         }
 
         private long second(Entry entry) {
