@@ -27,6 +27,7 @@ import io.quorumwatch.replay.HealthChange;
 import io.quorumwatch.replay.PinnedResults;
 import io.quorumwatch.replay.ReadinessPromise;
 import io.quorumwatch.replay.RecordingFiles;
+import io.quorumwatch.replay.RepairPromise;
 import io.quorumwatch.replay.Replay;
 import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.replay.RestartWording;
@@ -230,6 +231,7 @@ class IncidentPromisesTest {
             RestartAdvice advice =
                     RestartAdvice.of(cluster, member, incident.at(), Instant.MIN, DcsHealth.UNKNOWN, incident);
             ApprovalPromise.check(cluster.state(), member, advice);
+            RepairPromise.check(cluster.state(), member, advice, incident);
             if (cluster.state().allScraped()) {
                 StepPromise.agreesWithAdvice(incident, member, advice);
             }

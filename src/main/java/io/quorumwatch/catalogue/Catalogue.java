@@ -190,7 +190,7 @@ public final class Catalogue {
     }
 
     /** Whether the profile defines the signal. */
-    boolean hasSignal(String signal) {
+    public boolean hasSignal(String signal) {
         return traits.metrics().containsKey(signal);
     }
 

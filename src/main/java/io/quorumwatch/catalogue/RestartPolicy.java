@@ -1,6 +1,7 @@
 package io.quorumwatch.catalogue;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignored conditions that never block a restart
  * @param settings the name of the setting behind each signal that an approval must not do without
  * @param needsDcs signals of which any above 0 means that another member can take over only through the cluster's DCS
+ * @param readsWithoutLeader null if members answer none
  */
 public record RestartPolicy(
         Set<String> ignored,
@@ -23,10 +26,22 @@ public record RestartPolicy(
         List<Repair> repairs,
         List<Warning> warnings,
         Map<Signal, String> settings,
-        Set<String> needsDcs) {
+        Set<String> needsDcs,
+        @Nullable Reads readsWithoutLeader) {
 
     private static final List<Signal> SETTINGS =
             List.of(Signal.CAN_LEAD, Signal.CONFIRMATIONS_NEEDED, Signal.CAN_CONFIRM, Signal.FOLLOWERS);
+
+    /** A policy for members that answer no reads without a leader. */
+    public RestartPolicy(
+            Set<String> ignored,
+            List<Refusal> refusals,
+            List<Repair> repairs,
+            List<Warning> warnings,
+            Map<Signal, String> settings,
+            Set<String> needsDcs) {
+        this(ignored, refusals, repairs, warnings, settings, needsDcs, null);
+    }
 
     /** A policy without a DCS. */
     public RestartPolicy(
@@ -63,8 +78,22 @@ public record RestartPolicy(
      *
      * @param anyMember whether the signal counts on any member, instead of only on the one to be restarted
      * @param onlyWithLeader whether it counts only while the cluster has a leader
+     * @param protectsData whether it also applies to a stopped member, to every repair and to every pod that the guard reviews
+     * @param unless in an outage, it does not apply to a member that the step of one of these causes restarts
      */
-    public record Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message, Threshold above) {
+    public record Refusal(
+            String signal,
+            boolean anyMember,
+            boolean onlyWithLeader,
+            String message,
+            Threshold above,
+            boolean protectsData,
+            Set<String> unless) {
+
+        /** A refusal that protects only service. */
+        public Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message, Threshold above) {
+            this(signal, anyMember, onlyWithLeader, message, above, false, Set.of());
+        }
 
         /** A refusal while the signal is above 0. */
         public Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message) {
@@ -87,6 +116,14 @@ public record RestartPolicy(
         }
     }
 
+    /**
+     * The reads that a member answers while its cluster has no leader.
+     *
+     * @param signal above 0 on a member that answers them
+     * @param message what its restart would cost
+     */
+    public record Reads(String signal, String message) {}
+
     /** A fault that a repair can name without a signal or condition. */
     public enum Fault {
         /** A non-leader has long failed its clients, while the leader serves and has all its entries. */
@@ -95,7 +132,7 @@ public record RestartPolicy(
         CERTIFICATE_EXPIRED,
         /** The cluster is down without a leader, and the member is proven to have hung for long. Its log must survive a restart. */
         UNRESPONSIVE,
-        /** The cluster has had no leader since about when the member restarted, although all voters run. Its log must survive a restart. */
+        /** The cluster has had no leader since about when the member restarted, although all voters respond. Its log must survive a restart. */
         MISCONFIGURED
     }
 
@@ -129,6 +166,11 @@ public record RestartPolicy(
         return catalogue.parsed(RestartPolicy.class, RestartPolicy::parse);
     }
 
+    /** Whether another member can take over from one with these signals only through the DCS. */
+    public boolean needsDcs(Signals signals) {
+        return needsDcs.stream().anyMatch(signal -> signals.get(signal) > 0);
+    }
+
     /** Which restarts the condition blocks: those that it declares, unless the profile ignores it. */
     public static WorsenedByRestart worsenedByRestart(Catalogue catalogue, String condition) {
         if (of(catalogue).ignored().contains(condition)) {
@@ -157,9 +199,13 @@ public record RestartPolicy(
         List<Repair> repairs = new ArrayList<>();
         List<Warning> warnings = new ArrayList<>();
         Map<Signal, String> settings = new EnumMap<>(Signal.class);
+        Reads reads = null;
         for (ProfileNode file : catalogue.runbook()) {
             ProfileNode section = file.get("restart-advice");
-            section.allowOnly("ignore", "refuse", "repair", "warn", "settings", "needs-dcs");
+            section.allowOnly("ignore", "refuse", "repair", "warn", "settings", "needs-dcs", "reads-without-leader");
+            if (section.has("reads-without-leader")) {
+                reads = reads(section.get("reads-without-leader"), catalogue);
+            }
             section.get("needs-dcs").items().forEach(item -> needsDcs.add(signal(item, catalogue)));
             ProfileNode named = section.get("settings");
             named.allowOnly(SETTINGS.stream().map(Signal::word).toArray(String[]::new));
@@ -192,19 +238,30 @@ public record RestartPolicy(
                 List.copyOf(repairs),
                 List.copyOf(warnings),
                 Map.copyOf(settings),
-                Set.copyOf(needsDcs));
+                Set.copyOf(needsDcs),
+                reads);
+    }
+
+    private static Reads reads(ProfileNode node, Catalogue catalogue) {
+        node.allowOnly("signal", "message");
+        return new Reads(
+                signal(node.get("signal"), catalogue), node.get("message").text());
     }
 
     private static List<Refusal> refusals(ProfileNode list, Catalogue catalogue) {
         List<Refusal> refusals = new ArrayList<>();
         for (ProfileNode item : list.items()) {
-            item.allowOnly("signal", "above", "of", "only-with-leader", "message");
+            item.allowOnly("signal", "above", "of", "only-with-leader", "protects-data", "unless", "message");
             refusals.add(new Refusal(
                     signal(item.get("signal"), catalogue),
                     item.has("of") && item.get("of").oneOf(Map.of("member", false, "any", true)),
                     item.has("only-with-leader") && item.get("only-with-leader").flag(),
                     item.get("message").text(),
-                    threshold(item.get("above"), catalogue)));
+                    threshold(item.get("above"), catalogue),
+                    item.has("protects-data") && item.get("protects-data").flag(),
+                    item.get("unless").items().stream()
+                            .map(cause -> cause(cause, catalogue))
+                            .collect(Collectors.toUnmodifiableSet())));
         }
         return List.copyOf(refusals);
     }

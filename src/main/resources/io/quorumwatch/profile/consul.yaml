@@ -90,11 +90,9 @@ peers:
   refreshed-every: 20s
 
 restart-advice:
-  repair:
-    - fault: misconfigured
-      despite:
-        [member-down, member-booting, member-not-serving, no-serving-member, cluster-not-ready, bond-missing, partition, quorum-margin,
-         quorum-lost, leader-absent, gossip-failing, client-mode]
+  reads-without-leader:
+    signal: commit-index
+    message: It still answers DNS queries and stale reads, which fail after a restart until it has heard a leader.
 
 charts:
   commits: {title: Entries committed per second, rate: commit-index}

@@ -172,13 +172,16 @@ charts:
   database: {title: Database size, signal: database-bytes, unit: bytes}
 
 restart-advice:
+  # etcd serves clients only once it has had a leader.
+  reads-without-leader:
+    signal: leader-changes
+    message: It still answers serializable reads and `etcdctl snapshot save`, and may do neither after a restart without a quorum.
   repair:
     - fault: unresponsive
-      despite: &of-an-outage
+      despite:
         [member-down, connections-failing, member-not-serving, no-serving-member, cluster-not-ready, watcher-blind, bond-missing, partition,
          quorum-margin, quorum-lost, leader-absent, election-fruitless, commit-frozen, proposals-failing, peer-round-trip-slow,
          grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]
-    - {fault: misconfigured, despite: *of-an-outage}
   refuse:
     - {signal: defragmenting, of: any, message: "{member} is defragmenting and serves no requests. This ends when it has finished."}
     - signal: peer-certificate-wrong-name

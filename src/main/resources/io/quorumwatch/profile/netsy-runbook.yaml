@@ -131,12 +131,15 @@ causes:
     explains: [member-degraded, quorum-margin, leadership, progress]
     log-events: [primary-self-degraded, drain, preflight-started, preflight-completed]
     remedy:
-      brief: >-
-        {log-tail} to see what blocks it.
-      check: "{log:preflight|drain|flush|write_failed}."
-      step: Fix any object storage error first. Once the drain has completed, or if preflight makes no progress, {restart}.
-      action: {inspect: log}
-      then: [{inspect: storage}, {restart: member}]
+      - if: [signal.storage-gap, signal.degraded, member.lead-change-stuck, leader-absent]
+        step: Then {restart}, because it blocks the election. Restart no other node.
+        action: [{run: backup, of: all}, {restart: member}]
+      - brief: >-
+          {log-tail} to see what blocks it.
+        check: "{log:preflight|drain|flush|write_failed}."
+        step: Fix any object storage error first. Once the drain has completed, or if preflight makes no progress, {restart}.
+        action: {inspect: log}
+        then: [{inspect: storage}, {restart: member}]
   node-self-degraded:
     summary: A node has marked itself degraded. Until it is restarted, it neither counts towards the quorum nor can become Primary.
     proof: It reports that itself, and is not cut off.
@@ -346,6 +349,8 @@ remedies:
       step: Do not restart any running node until object storage has the Primary's records.
     - if: [object-storage-failing]
       step: Do not restart any running node until object storage has the Primary's records.
+    - if: [signal.storage-gap]
+      step: First back up the data directory of each node, because object storage lacks some of their records.
   leader-absent.note:
     - if: [member-down, member-degraded]
       step: The degraded nodes cannot become Primary until they are restarted too.

@@ -615,23 +615,29 @@ rules:
     description: The mean request duration is above {threshold} s.
 
 restart-advice:
+  reads-without-leader: {signal: in-group, message: "It still answers reads, which stop while it restarts."}
   refuse:
     - signal: consecutive-storage-errors
       of: any
+      protects-data: true
       message: Writes to object storage are failing, so committed records may exist only on the nodes. Repair the storage first.
     - signal: flush-wait
       of: any
       above: flush-overdue-seconds
+      protects-data: true
       message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Check the storage first.
     - signal: late-flush-due
       of: any
+      protects-data: true
       message: The former Primary {member} may still flush records that object storage lacks, and a restart can prevent that. This ends within 70 s.
     - signal: storage-gap
       of: any
-      only-with-leader: true
+      protects-data: true
+      # Only a Primary creates the snapshot, and these causes block its election.
+      unless: [lead-change-stuck, primary-not-replaced, loading-stuck]
       message: &storage-gap >-
-        Object storage lacks records that only the nodes have, and a restarted node can discard its copy. Back up the data directory of each
-        node. This ends with the Primary's next snapshot.
+        Object storage lacks records that only the nodes have, and a node can discard its copy when it starts. Back up the data directory of
+        each node. This ends with a Primary's next snapshot.
     - signal: elector
       only-with-leader: true
       message: >-
@@ -650,6 +656,7 @@ restart-advice:
         - &unflushed
           signal: buffered-records
           of: any
+          protects-data: true
           message: >-
             The Primary has records that are not yet in object storage, and a restarted node would miss them. Pause writes until
             netsy_primary_chunk_buffer_records is 0 on {member}.
@@ -659,7 +666,7 @@ restart-advice:
          primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure, proposals-failing,
          proxy-requests-failing, server-registry-incomplete, node-deregistered, bond-flapping, member-down, member-unstable, crash-loop]
     - conditions: [replica-data-gap]
-      refuse: [*unflushed, {signal: storage-gap, message: *storage-gap}]
+      refuse: [*unflushed, {signal: storage-gap, protects-data: true, message: *storage-gap}]
       despite: &degraded
         [member-degraded, replica-data-gap, member-down, member-booting, lead-change-stuck, quorum-margin, quorum-lost, leader-absent,
          election-fruitless, primary-elections-failing, replicas-ineligible, replica-receipts-stale, quorum-rollbacks, peer-retry-pressure,

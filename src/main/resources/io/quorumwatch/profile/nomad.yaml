@@ -94,11 +94,9 @@ peers:
   refreshed-every: 1m
 
 restart-advice:
-  repair:
-    - fault: misconfigured
-      despite:
-        [member-down, member-booting, member-not-serving, no-serving-member, cluster-not-ready, bond-missing, partition, quorum-margin,
-         quorum-lost, leader-absent]
+  reads-without-leader:
+    signal: commit-index
+    message: It still answers stale reads from its latest state, which a restarted server regains only from a leader.
 
 charts:
   commits: {title: Entries committed per second, rate: commit-index}

@@ -103,6 +103,7 @@ signals:
   synchronous:
     - {request: status, field: /sync_standby}
     - {request: status, field: /quorum_standby, missing: 0}
+  synchronous-count: [{request: config, field: /synchronous_node_count, missing: 1}]
   # A query that yields null leaves the decision to the next source. A boolean tag overrides its priority.
   can-lead:
     - request: status
@@ -142,6 +143,7 @@ charts:
   wal: {title: WAL bytes per second, rate: commit-index}
 
 restart-advice:
+  reads-without-leader: {signal: in-group, message: "It still answers reads, which stop while it restarts."}
   settings:
     can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
     confirmations-needed: synchronous_mode_strict in /config

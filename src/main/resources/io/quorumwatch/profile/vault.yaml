@@ -110,6 +110,10 @@ signals:
   token-ttl: [{request: token, field: /data/ttl, by-one-member: true}]
   # It is 0 for a token that never expires.
   token-lifetime: [{request: token, field: /data/creation_ttl, by-one-member: true}]
+  # Only Vault Enterprise has a licence. A sealed node has nothing left to lose by a restart.
+  license-terminated: [{request: health, query: "license && license.terminated && !sealed", by-one-member: true}]
+  license-expiry: [{request: health, field: /license/expiry_time, by-one-member: true}]
+  server-time: [{request: health, field: /server_time_utc}]
   start-time: [{metrics: [process_start_time_seconds]}]
   process-activity: [{metrics: [process_cpu_seconds_total]}]
   open-fds: [{metrics: [process_open_fds]}]
@@ -125,6 +129,12 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 restart-advice:
+  refuse:
+    - signal: license-terminated
+      protects-data: true
+      message: >-
+        The licence of {member} has terminated, so it could not start or unseal again. First replace its licence file and send Vault SIGHUP.
+        If only a restart can load the new licence, check that with `vault license inspect`, and restart without approval.
   warn: [{message: "{member} comes back sealed, unless it has auto-unseal."}]
 
 conditions:
@@ -291,6 +301,16 @@ rules:
     description: Without a valid token, the agent cannot read the member list or check writes.
     remedy: Write a new token to the agent's token file, or let Vault Agent keep that file fresh.
     action: {repair: agent}
+  license-expiring:
+    value: {difference: [license-expiry, server-time]}
+    below: 720h
+    for: {warning: 10s, clear-after: 5s}
+    blind-spot: none
+    worsened-by-restart: none
+    summary: "the licence of {member} expires within 30 days or has expired"
+    description: Once a Vault Enterprise licence has terminated, a node can neither start nor unseal.
+    remedy: Renew the licence, replace its file on every node and send Vault SIGHUP. `vault license get` shows when the current one terminates.
+    action: {repair: configuration, of: all}
   file-descriptors-low:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8

@@ -1259,7 +1259,8 @@ components:
         reason:
           enum: [not-looked-yet, stale, not-caught-up, condition-true, unknown, no-vote, no-single-leader, majority-at-risk, already-down, tolerated,
                  ambiguous-address, membership-unknown, not-serving, certificate-expired, profile-constraint, repairs-member, reserved,
-                 unstable, already-failing, no-successor, needed-to-commit, setting-unknown, may-be-running, recommended, last-serving]
+                 unstable, already-failing, no-successor, needed-to-commit, setting-unknown, may-be-running, recommended, last-serving,
+                 data-at-risk, restart-under-way]
         message: {type: string, description: "The reason in plain language, followed by the warnings or the next step."}
         causes_outage: {type: boolean, description: Whether the approved restart stops a service that clients still use.}
         next_step: {type: string, description: "For a refusal, the incident's step that ends the fault."}

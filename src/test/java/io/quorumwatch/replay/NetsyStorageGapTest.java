@@ -23,7 +23,15 @@ class NetsyStorageGapTest {
         Replayed replayed = Replayed.of("recordings/netsy/buffer-abandoned");
 
         assertThat(replayed.adviceAt(100, "node-1").message()).contains("may still flush");
-        assertThat(replayed.adviceAt(160, "node-2").safe()).isTrue();
+        for (int second = 148; second < 204; second++) {
+            for (String node : List.of("node-1", "node-2", "node-3")) {
+                assertThat(replayed.adviceAt(second + 0.999, node).safe())
+                        .as("%s at second %d", node, second)
+                        .isEqualTo(node.equals("node-2"));
+            }
+        }
+        assertThat(replayed.incidentAt(160).firstCause().firstStep().text())
+                .containsSubsequence("back up the data directory of each node", "restart node-2");
         assertThat(replayed.adviceAt(160, "node-2").message()).contains("Back up the data directory of node-2");
         assertThat(List.of("node-1", "node-2", "node-3"))
                 .noneMatch(node -> replayed.adviceAt(Replayed.END, node).safe());

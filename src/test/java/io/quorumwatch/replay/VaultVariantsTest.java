@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +41,7 @@ class VaultVariantsTest {
         boolean hasLeader = true;
         boolean autopilot = true;
         boolean redacted;
+        String licence = "";
 
         Cluster(int size, int voters, boolean declared) {
             this.size = size;
@@ -69,7 +71,7 @@ class VaultVariantsTest {
             boolean leads = hasLeader && node == 0;
             String address = redacted || !hasLeader || isolated.contains(node) ? "" : "http://m0:1";
             Map<String, JsonResponse> responses = Map.of(
-                    "health", json("'initialized': true, 'sealed': false, 'standby': " + !leads),
+                    "health", json("'initialized': true, 'sealed': false, 'standby': " + !leads + licence),
                     "leader",
                             json(
                                     "'ha_enabled': true, 'is_self': %s, 'leader_address': '%s', 'raft_committed_index': 9, 'raft_applied_index': 9"
@@ -105,6 +107,35 @@ class VaultVariantsTest {
         private static JsonResponse json(String fields) {
             return JsonResponse.of(200, UTF_8.encode("{" + fields.replace('\'', '"') + "}"));
         }
+    }
+
+    private static String licence(int daysLeft, boolean terminated) {
+        Instant now = Instant.parse("2026-01-01T00:00:00Z");
+        return ", 'server_time_utc': %d, 'license': {'state': 'autoloaded', 'expiry_time': '%s', 'terminated': %s}"
+                .formatted(now.getEpochSecond(), now.plus(Duration.ofDays(daysLeft)), terminated);
+    }
+
+    @Test
+    void anEnterpriseLicenceWarnsBeforeItExpiresAndRefusesRestartsOnceItHasTerminated() {
+        Cluster cluster = new Cluster(3, 3, true);
+        cluster.licence = licence(31, false);
+        cluster.run(20);
+        assertThat(cluster.firing()).isEmpty();
+
+        cluster.licence = licence(29, false);
+        cluster.run(20);
+        assertThat(cluster.firing()).containsOnly("license-expiring");
+        assertThat(cluster.advice(1).safe()).isTrue();
+
+        cluster.licence = licence(-61, true);
+        cluster.run(2);
+        assertThat(cluster.advice(1).reason()).isEqualTo(RestartAdvice.Reason.DATA_AT_RISK);
+        assertThat(cluster.advice(1).message()).contains("could not start or unseal again");
+
+        cluster.licence = licence(365, false);
+        cluster.run(20);
+        assertThat(cluster.firing()).isEmpty();
+        assertThat(cluster.advice(1).safe()).isTrue();
     }
 
     @Test

@@ -28,6 +28,9 @@ public record Remedy(
     /** Precondition: a majority of the voters, not counting this member, is healthy and holds the data. */
     public static final String HEALTHY_MAJORITY = "healthy-majority";
 
+    /** Prefix of a precondition that holds while a signal of the step's member is above 0. */
+    public static final String SIGNAL = "signal.";
+
     public Remedy {
         requires = List.copyOf(requires);
         unless = List.copyOf(unless);

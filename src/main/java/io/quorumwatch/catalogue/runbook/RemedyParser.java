@@ -137,10 +137,12 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
             boolean known = name.equals(Remedy.HEALTHY_MAJORITY)
                     || name.startsWith("role=")
                     || name.startsWith("detail.")
+                    || (name.startsWith(Remedy.SIGNAL) && catalogue.hasSignal(name.substring(Remedy.SIGNAL.length())))
                     || catalogue.condition(name.replaceFirst("^member\\.", "")) != null;
             if (!known) {
-                throw item.invalid("a condition, member.CONDITION, role=ROLE, detail.NAME, detail.NAME=VALUE or "
-                        + Remedy.HEALTHY_MAJORITY);
+                throw item.invalid(
+                        "a condition, member.CONDITION, signal.SIGNAL, role=ROLE, detail.NAME, detail.NAME=VALUE or "
+                                + Remedy.HEALTHY_MAJORITY);
             }
         }
         return list.texts();

@@ -46,7 +46,11 @@ final class RefusalEnd {
             case LAST_SERVING -> "This ends when another one serves: restore one, or plan for an interruption.";
             case CERTIFICATE_EXPIRED ->
                 "This ends when the member presents a valid one. If that takes a restart, renew the certificates of all members before it.";
-            case NO_SUCCESSOR,
+            case RESTART_UNDER_WAY ->
+                "This ends when it has rejoined. In an outage, or if it stays stopped, it ends after "
+                        + RestartsUnderWay.LIMIT.toSeconds() + " s.";
+            case DATA_AT_RISK,
+                    NO_SUCCESSOR,
                     NEEDED_TO_COMMIT,
                     SETTING_UNKNOWN,
                     AMBIGUOUS_ADDRESS,
@@ -75,9 +79,13 @@ final class RefusalEnd {
         return Stream.concat(Stream.of(of(Reason.CONDITION_TRUE, plan)), waits).collect(Collectors.joining(" "));
     }
 
+    static boolean lastsWithFault(Reason reason) {
+        return OF_A_FAULT.contains(reason);
+    }
+
     /** For a refusal that lasts as long as a fault, the step of the first present cause; otherwise null. */
     static @Nullable String nextStep(Reason reason, List<RankedCause> causes) {
-        return !OF_A_FAULT.contains(reason)
+        return !lastsWithFault(reason)
                 ? null
                 : causes.stream()
                         .filter(cause -> !cause.recovered())

@@ -55,7 +55,7 @@ record Repairs(
         }
         if (repair.fault() == Fault.MISCONFIGURED && verdict.state() == VerdictState.UNKNOWN) {
             // Most conditions cannot be evaluated without a leader.
-            return true;
+            return !conditions.isDataAtRisk(verdict);
         }
         boolean hiddenByCrash = verdict.state() == VerdictState.UNKNOWN
                 && !quorum.voters().stream().allMatch(ObservedMember::up);
@@ -78,7 +78,7 @@ record Repairs(
                 && !now.isBefore(quorum.targetFailureConfirmedAt());
     }
 
-    /** Only another restart undoes a bad change, and there is no service left to protect. A member that kept running is not risked. */
+    /** Only another restart undoes a bad change. A voter that does not respond would explain the outage without one. */
     private boolean restartedIntoAnOutage() {
         Service service = state.service(now);
         Instant startedAt = target.lifecycle().startedAt();
@@ -89,7 +89,7 @@ record Repairs(
                 && startedAt.isAfter(downSince.minus(ROLLOUT))
                 && !now.isBefore(Instants.later(startedAt, downSince).plus(RestartQuorum.LASTING_FAILURE))
                 && state.leaders(now).isEmpty()
-                && quorum.voters().stream().noneMatch(ObservedMember::stopped);
+                && quorum.voters().stream().filter(ObservedMember::up).count() >= quorum.votes();
     }
 
     private boolean needs(Repair repair) {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The promise: a voter is approved only if the cluster's own counts agree that it is not running, or if the cluster serves and those that remain
  * form a quorum with an eligible leader and the followers that it needs to commit. A restart that an incident recommends needs that quorum
- * too, but the cluster need not serve. Only a repair that the profile declares is exempt.
+ * too, but the cluster need not serve. Only a repair that the profile declares is exempt. In an outage, a running member is approved only on
+ * evidence that it needs the restart. Repairs run one at a time, and none overrides the protection of data.
  *
  * @param voters the number of voters, including those that are not configured
  * @param majority how many of them a quorum needs
@@ -70,7 +71,9 @@ public record RestartAdvice(
         SETTING_UNKNOWN(false),
         MAY_BE_RUNNING(false),
         RECOMMENDED(true),
-        LAST_SERVING(false);
+        LAST_SERVING(false),
+        DATA_AT_RISK(false),
+        RESTART_UNDER_WAY(false);
 
         private final boolean safe;
 
@@ -80,6 +83,11 @@ public record RestartAdvice(
 
         boolean isSafe() {
             return safe;
+        }
+
+        /** Whether it approves a restart because that ends a fault. */
+        public boolean isRepair() {
+            return this == REPAIRS_MEMBER || this == RECOMMENDED || this == ALREADY_FAILING;
         }
 
         @Override

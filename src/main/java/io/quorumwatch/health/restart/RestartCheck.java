@@ -12,8 +12,8 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
+import io.quorumwatch.state.Serving;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Runs the checks behind one {@link RestartAdvice}, in order. The first that applies decides. */
 final class RestartCheck {
@@ -36,6 +35,7 @@ final class RestartCheck {
     private final Recommendation recommendation;
     private final Repairs repairs;
     private final List<RankedCause> causes;
+    private final RestartCost cost;
     private final RestartText text;
     private final Instant now;
 
@@ -61,10 +61,48 @@ final class RestartCheck {
         recommendation = new Recommendation(causes, state, member, quorum, now);
         repairs = new Repairs(state, member, quorum, conditions, recommendation, now);
         this.causes = causes;
+        cost = new RestartCost(state, member, quorum, now);
         text = new RestartText(state, member, quorum, now);
     }
 
     RestartAdvice advise(Instant notBefore) {
+        RestartAdvice advice = checkRefusals(policy.refusals().stream().filter(RestartPolicy.Refusal::protectsData))
+                .orElseGet(() -> checkMember(notBefore));
+        return advice.safe() && mayRun() ? checkApproval(advice.reason()).orElse(advice) : advice;
+    }
+
+    /** What holds for every approval of a running member, whichever check gave it. */
+    private Optional<RestartAdvice> checkApproval(Reason approval) {
+        boolean outage = state.service(now).fails();
+        if (outage && !approval.isRepair() && !needsRestart()) {
+            return Optional.of(notServing());
+        }
+        if (!outage && !approval.isRepair()) {
+            return Optional.empty();
+        }
+        return refuse(Reason.RESTART_UNDER_WAY, new RestartsUnderWay(state, target, quorum, conditions, now).members())
+                .or(this::checkLastCopy);
+    }
+
+    /** Whether there is evidence for that: a fault of its own, a step that restarts it, or a repair of the profile. */
+    private boolean needsRestart() {
+        Serving.Reason fault = state.serving(target.name(), now).reason();
+        return (fault != null && fault.isOwnFault() && fault != Serving.Reason.CUT_OFF)
+                || RestartQuorum.failedToStart(target)
+                || !recommendation.causes().isEmpty()
+                || repairs.needed().isPresent();
+    }
+
+    private Optional<RestartAdvice> checkLastCopy() {
+        return state.service(now).fails() && cost.holdsLastCopy()
+                ? Optional.of(advice(
+                        Reason.DATA_AT_RISK,
+                        List.of(target.name()),
+                        cost.lastCopy() + " This ends when another member responds."))
+                : Optional.empty();
+    }
+
+    private RestartAdvice checkMember(Instant notBefore) {
         if (state.membership().votes() == 0 && quorum.replicas().isEmpty()) {
             return checkProfile().or(() -> checkLastServing(notBefore)).orElseGet(this::nonVoter);
         }
@@ -72,6 +110,7 @@ final class RestartCheck {
                 .or(this::checkAddress)
                 .or(() -> checkDown(notBefore))
                 .or(() -> refuse(Reason.STALE, voters(voter -> isStale(voter, notBefore))))
+                .or(this::checkOnlyVoter)
                 .or(this::checkDcs)
                 .or(this::checkProfile)
                 .or(() -> checkLastServing(notBefore))
@@ -81,6 +120,16 @@ final class RestartCheck {
                         .map(advice ->
                                 advice.safe() ? advice : checkRecommendation().orElse(advice)))
                 .orElseGet(() -> advice(Reason.TOLERATED, List.of()));
+    }
+
+    /** Refusals that name a successor or other voters would not be true of it. */
+    private Optional<RestartAdvice> checkOnlyVoter() {
+        boolean alone = quorum.votes() == 1 && quorum.replicas().equals(List.of(target));
+        boolean othersServe =
+                state.plan().serviceNeeds().anyMember() && state.members().size() > 1;
+        return alone && !othersServe && state.service(now).serves()
+                ? Optional.of(advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), text.onlyVoter()))
+                : Optional.empty();
     }
 
     /** Where any one member is enough, another one must be proven to serve, unless this one fails anyway or has no peer to wait for. */
@@ -198,30 +247,22 @@ final class RestartCheck {
 
     /** A repair in an outage overrides what protects only the member's own role, because there is no service left to protect. */
     private Optional<RestartAdvice> checkProfile() {
-        boolean inOutage = repairsOutage();
+        boolean inOutage = repairs.isNeededFor(RestartPolicy.Fault.CERTIFICATE_EXPIRED);
         return checkRefusals(policy.refusals().stream().filter(refusal -> refusal.anyMember() || !inOutage));
     }
 
-    private boolean repairsOutage() {
-        return repairs.isNeededFor(RestartPolicy.Fault.CERTIFICATE_EXPIRED);
-    }
-
     private Optional<RestartAdvice> checkRefusals(Stream<RestartPolicy.Refusal> refusals) {
-        return refusals.filter(
-                        refusal -> !refusal.onlyWithLeader() || !leaders().isEmpty())
-                .filter(refusal -> !matching(refusal).isEmpty())
-                .findFirst()
-                .map(refusal -> advice(
-                        Reason.PROFILE_CONSTRAINT,
-                        matching(refusal),
-                        state.plan()
-                                .text()
-                                .render(refusal.message(), matching(refusal).get(0))));
+        return new ProfileRefusals(state, target, recommendation.causes(), now)
+                .first(refusals)
+                .map(match -> advice(
+                        match.refusal().protectsData() ? Reason.DATA_AT_RISK : Reason.PROFILE_CONSTRAINT,
+                        match.members(),
+                        match.message()));
     }
 
     /** A DCS that only rejects writes still renews leases, so the members themselves show no fault. */
     private Optional<RestartAdvice> checkDcs() {
-        String dcs = needsDcs() ? dcs() : null;
+        String dcs = policy.needsDcs(target.signals()) ? DcsHealth.nameIn(state.plan()) : null;
         return Optional.ofNullable(dcs)
                 .map(dcsHealth::doubt)
                 .map(doubt -> advice(
@@ -231,14 +272,6 @@ final class RestartCheck {
                                 + target.name() + " without it. Run `quorumwatch explain " + dcs + "`."));
     }
 
-    private boolean needsDcs() {
-        return policy.needsDcs().stream().anyMatch(signal -> target.signals().get(signal) > 0);
-    }
-
-    private @Nullable String dcs() {
-        return DcsHealth.nameIn(state.plan());
-    }
-
     private Optional<RestartAdvice> checkSuccession() {
         return Optional.ofNullable(state.soleLeader(now))
                 .flatMap(new RestartSuccession(state, target, quorum.serving(), policy.settings(), now)::check)
@@ -246,52 +279,6 @@ final class RestartCheck {
                         obstacle.reason(),
                         names(obstacle.members(), member -> true),
                         state.plan().text().render(obstacle.explanation(), target.name())));
-    }
-
-    private Stream<RestartPolicy.Warning> declaredWarnings() {
-        return policy.warnings().stream()
-                .filter(warning -> warning.roles().isEmpty()
-                        || warning.roles().contains(target.config().role()))
-                .filter(warning -> warning.signal() == null
-                        || target.signals().get(warning.signal())
-                                > warning.above().in(state.plan()));
-    }
-
-    private List<String> warnings(boolean causesOutage) {
-        List<String> warnings = new ArrayList<>();
-        if (repairs.presentsExpiredCertificate()) {
-            warnings.add("Renew the certificates of all members first: the agent cannot see their files.");
-        }
-        if (repairs.isNeededFor(RestartPolicy.Fault.MISCONFIGURED)) {
-            warnings.add(
-                    "Restart it only to undo or correct a change, and keep its data. If it is still loading that, let it finish.");
-        }
-        declaredWarnings()
-                .forEach(warning -> warnings.add(state.plan().text().render(warning.message(), target.name())));
-        if (causesOutage) {
-            warnings.add("This restart causes an outage, which pages if it lasts, even with --silence.");
-        }
-        if (needsDcs() && dcs() == null) {
-            warnings.add(
-                    "The DCS was not checked: make sure that it accepts writes, or name its cluster in the parameter dcs.");
-        }
-        return warnings;
-    }
-
-    /** Open connections outlast an expired certificate, but not the restart that replaces it. */
-    private boolean causesOutage() {
-        return repairsOutage()
-                || ((providers.isIndispensable(target) || declaredWarnings().anyMatch(RestartPolicy.Warning::outage))
-                        && !state.service(now).fails()
-                        && !conditions.roundsAreStalled());
-    }
-
-    private List<String> matching(RestartPolicy.Refusal refusal) {
-        return names(
-                refusal.anyMember() ? state.members() : List.of(target),
-                member -> member.reachability(now) != Reachability.REFUSED
-                        && member.signals().get(refusal.signal())
-                                > refusal.above().in(state.plan()));
     }
 
     private Optional<RestartAdvice> checkRepair() {
@@ -319,13 +306,18 @@ final class RestartCheck {
 
     /** It comes last, because the other reasons name the member or condition at fault. */
     private Optional<RestartAdvice> checkService() {
-        return Optional.ofNullable(state.service(now).reason())
-                .filter(reason -> quorum.mayVote(target) && !providers.allowRestartOf(target.name()))
-                .map(reason -> advice(
-                        Reason.NOT_SERVING,
-                        List.of(),
-                        "The cluster is not known to serve (" + reason.word() + "). "
-                                + RefusalEnd.of(Reason.NOT_SERVING, state.plan())));
+        boolean refused =
+                !state.service(now).serves() && quorum.mayVote(target) && !providers.allowRestartOf(target.name());
+        return refused ? Optional.of(notServing()) : Optional.empty();
+    }
+
+    private RestartAdvice notServing() {
+        String reason = Objects.requireNonNull(state.service(now).reason()).word();
+        return advice(
+                Reason.NOT_SERVING,
+                List.of(),
+                "The cluster is not known to serve (" + reason + "). "
+                        + RefusalEnd.of(Reason.NOT_SERVING, state.plan()));
     }
 
     private Optional<RestartAdvice> checkCluster() {
@@ -426,10 +418,12 @@ final class RestartCheck {
     }
 
     private RestartAdvice advice(Reason reason, List<String> blocking, String explanation) {
-        boolean stopsProcess = reason.isSafe()
-                && (target.reachability(now) != Reachability.REFUSED
-                        || state.picture(now).presence(target.name()).runs());
-        boolean causesOutage = stopsProcess && causesOutage();
+        boolean stopsProcess = reason.isSafe() && mayRun();
+        boolean statesCost = RefusalEnd.lastsWithFault(reason)
+                && target.up()
+                && state.service(now).fails()
+                && !needsRestart();
+        RestartWarnings warnings = new RestartWarnings(state, target, repairs, conditions, now);
         return new RestartAdvice(
                 reason.isSafe(),
                 reason,
@@ -439,10 +433,15 @@ final class RestartCheck {
                 tolerance(),
                 leaders().contains(target.name()),
                 blocking,
-                explanation,
-                stopsProcess ? warnings(causesOutage) : List.of(),
-                causesOutage,
+                statesCost ? explanation + " " + cost.describe() : explanation,
+                stopsProcess ? warnings.all() : List.of(),
+                stopsProcess && warnings.causesOutage(),
                 RefusalEnd.nextStep(reason, causes));
+    }
+
+    private boolean mayRun() {
+        return target.reachability(now) != Reachability.REFUSED
+                || state.picture(now).presence(target.name()).runs();
     }
 
     private long tolerance() {

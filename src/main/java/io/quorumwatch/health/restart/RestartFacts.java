@@ -57,8 +57,15 @@ public record RestartFacts(
 
     private static boolean isPassing(ClusterSnapshot cluster, RestartAdvice advice, Instant now) {
         return switch (advice.reason()) {
-            case NOT_LOOKED_YET, STALE, NOT_CAUGHT_UP, UNKNOWN, NO_SINGLE_LEADER, UNSTABLE, NOT_SERVING, LAST_SERVING ->
-                true;
+            case NOT_LOOKED_YET,
+                    STALE,
+                    NOT_CAUGHT_UP,
+                    UNKNOWN,
+                    NO_SINGLE_LEADER,
+                    UNSTABLE,
+                    NOT_SERVING,
+                    LAST_SERVING,
+                    RESTART_UNDER_WAY -> true;
             case CONDITION_TRUE ->
                 cluster.verdicts().stream()
                         .filter(each -> each.firing() && advice.blocking().contains(each.condition()))
@@ -66,6 +73,11 @@ public record RestartFacts(
                                 each.recovering() || now.isBefore(each.since().plus(LASTING)));
             default -> false;
         };
+    }
+
+    /** Whether the refusal protects data, so that nothing but a person may override it. */
+    public boolean protectsData() {
+        return reason.equals(Reason.DATA_AT_RISK.word());
     }
 
     /** Whether the member's process is known not to run. */

@@ -22,6 +22,7 @@ public record RestartObstacle(String member, String text, List<Action> actions) 
         String name = target.name();
         return switch (refusal.reason()) {
             case PROFILE_CONSTRAINT,
+                    DATA_AT_RISK,
                     AMBIGUOUS_ADDRESS,
                     MEMBERSHIP_UNKNOWN,
                     NO_SUCCESSOR,
@@ -32,6 +33,12 @@ public record RestartObstacle(String member, String text, List<Action> actions) 
                         name,
                         "First renew the expired certificate of " + Prose.list(refusal.blocking()) + ".",
                         List.of(Action.of(Action.Kind.REPAIR, refusal.blocking(), Aspect.CERTIFICATES)));
+            case RESTART_UNDER_WAY ->
+                inspecting(
+                        name,
+                        "First check whether " + refusal.blocking().get(0) + " is restarting, and let it finish.",
+                        refusal.blocking(),
+                        Aspect.PROCESS);
             case LAST_SERVING ->
                 inspecting(
                         name,

@@ -79,8 +79,15 @@ final class RestartText {
                 target.name() + " refuses the agent's connections, but may be running: "
                         + render(Objects.requireNonNull(quorum.doubtThatTargetIsDown()))
                         + ". Check its process and its monitoring port. If it is stopped, starting it is safe.";
-            case PROFILE_CONSTRAINT, RESERVED, NO_SUCCESSOR, NEEDED_TO_COMMIT, SETTING_UNKNOWN, RECOMMENDED ->
-                throw new IllegalArgumentException(reason + " brings its own text");
+            case RESTART_UNDER_WAY ->
+                "Members restart one at a time, and " + blocking.get(0) + " has just stopped or is starting.";
+            case PROFILE_CONSTRAINT,
+                    DATA_AT_RISK,
+                    RESERVED,
+                    NO_SUCCESSOR,
+                    NEEDED_TO_COMMIT,
+                    SETTING_UNKNOWN,
+                    RECOMMENDED -> throw new IllegalArgumentException(reason + " brings its own text");
         };
     }
 
@@ -90,6 +97,11 @@ final class RestartText {
                         ? ", and a majority stays without it."
                         : render(", and the {term:cluster} already does not serve."))
                 + " Follow that step: `quorumwatch explain " + state.plan().watched() + "`.";
+    }
+
+    String onlyVoter() {
+        return target.name() + render(state.members().size() == 1 ? " is the only {term:member}" : " is the only voter")
+                + ", so service stops while it restarts. Plan for that interruption first, and restart it without approval.";
     }
 
     String hidden() {

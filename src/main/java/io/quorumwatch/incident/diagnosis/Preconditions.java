@@ -35,6 +35,10 @@ record Preconditions(CaseFile file, Instant now) {
         if (precondition.startsWith("role=")) {
             return member != null && precondition.equals("role=" + member.role());
         }
+        if (precondition.startsWith(Remedy.SIGNAL)) {
+            MemberReading reading = member == null ? null : member.page();
+            return reading != null && reading.signals().get(precondition.substring(Remedy.SIGNAL.length())) > 0;
+        }
         if (precondition.startsWith("detail.")) {
             String[] test = precondition.substring("detail.".length()).split("=", 2);
             Object value = step.details().get(test[0]);

@@ -2,13 +2,16 @@ package io.quorumwatch.health.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.health.Reading;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;
@@ -16,10 +19,16 @@ import java.util.Map;
 import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Faults of built-in profiles that no recording has. {@code server-1} leads, and commits an entry each second. */
 class LostMemberTest {
+
+    private static final BiFunction<Integer, Reading, Reading> LEADERLESS =
+            (member, reading) -> reading.with(Signal.LEADS, 0)
+                    .with(Signal.HEARS_LEADER, 0)
+                    .with(Signal.COMMIT_INDEX, 103)
+                    .with(Signal.LEADER_CHANGES, 1);
 
     private Instant now = Instant.parse("2026-05-01T12:00:00Z");
     private long committed = 100;
@@ -63,34 +72,58 @@ class LostMemberTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"etcd", "consul", "nomad"})
-    void aMemberThatRestartedIntoAnOutageMayRestartAgain(String profile) {
+    @CsvSource({"etcd, serializable reads", "consul, DNS queries", "nomad, stale reads"})
+    void aRecentRestartIsNoEvidenceThatAnotherIsNeeded(String profile, String cost) {
         watch(profile);
-        BiFunction<Integer, Reading, Reading> leaderless = (member, reading) ->
-                reading.with(Signal.LEADS, 0).with(Signal.HEARS_LEADER, 0).with(Signal.COMMIT_INDEX, 103);
+        restartTwoIntoAnOutage();
+        run(40, LEADERLESS);
+
+        assertThat(List.of("server-1", "server-2", "server-3"))
+                .extracting(this::advice)
+                .allSatisfy(advice -> {
+                    assertThat(advice.safe()).isFalse();
+                    assertThat(advice.message()).contains(cost, "If you are undoing a change");
+                });
+    }
+
+    @Test
+    void aUsersRepairOfAMisconfiguredMemberNeedsEveryVoterToRespond() {
+        watch(
+                CustomProfiles.cluster(
+                        "{extends: etcd, restart-advice: {repair: [{fault: misconfigured}]}}",
+                        "members: [{name: server-1, metrics: 'http://a:1'}, {name: server-2, metrics: 'http://b:1'}, {name: server-3, metrics: 'http://c:1'}]"));
+        restartTwoIntoAnOutage();
+        run(20, LEADERLESS);
+        assertThat(advice("server-1").safe())
+                .as("while an election may succeed")
+                .isFalse();
+
+        run(20, LEADERLESS);
+        assertThat(advice("server-1").reason()).isEqualTo(Reason.REPAIRS_MEMBER);
+        assertThat(advice("server-3").safe()).as("the member that kept running").isFalse();
+
+        state = state.with(Reading.of("server-3").at(now.plusMillis(1)).failed(ScrapeFailure.TIMEOUT));
+        assertThat(advice("server-1").safe()).as("beside a frozen voter").isFalse();
+    }
+
+    private void restartTwoIntoAnOutage() {
         run(
                 1,
-                leaderless.andThen(reading -> new Reading(
+                LEADERLESS.andThen(reading -> new Reading(
                         reading.member(),
                         reading.role(),
                         reading.at(),
                         reading.signals(),
                         reading.links(),
                         !reading.member().equals("server-3"))));
-        run(20, leaderless);
-        assertThat(advice("server-1").safe())
-                .as("while an election may succeed")
-                .isFalse();
-
-        run(20, leaderless);
-        assertThat(advice("server-1").reason()).isEqualTo(Reason.REPAIRS_MEMBER);
-        assertThat(advice("server-3").safe()).as("the member that kept running").isFalse();
     }
 
     private void watch(String profile) {
-        state = ClusterState.initial(Profiles.load()
-                .profile(profile)
-                .plan(TestClusters.of("acme", profile, Map.of(), "server-1", "server-2", "server-3")));
+        watch(TestClusters.of("acme", profile, Map.of(), "server-1", "server-2", "server-3"));
+    }
+
+    private void watch(ClusterConfig cluster) {
+        state = ClusterState.initial(Profiles.load().profile(cluster).plan(cluster));
         run(3, (member, reading) -> reading);
     }
 

@@ -1,0 +1,73 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+
+/** No repair is approved while another is under way, and no approval can lose the only copy of a write. */
+public final class RepairPromise {
+
+    private static final int RESTART_SECONDS = 25;
+    private static final List<String> UNFLUSHED = List.of("consecutive-storage-errors", "late-flush-due");
+    private static final Set<String> BLOCK_AN_ELECTION =
+            Set.of("lead-change-stuck", "primary-not-replaced", "loading-stuck");
+
+    private RepairPromise() {}
+
+    public static void check(ClusterState state, String name, RestartAdvice advice, Incident incident) {
+        if (!advice.safe()) {
+            return;
+        }
+        ObservedMember member = state.member(name);
+        String approval = name + " at " + incident.at() + ": " + advice.message();
+        List<ObservedMember> responding =
+                state.members().stream().filter(ObservedMember::up).toList();
+        List<ObservedMember> peers = state.members().stream()
+                .filter(peer ->
+                        !peer.equals(member) && state.membership().voters().contains(peer.name()))
+                .toList();
+
+        if (advice.reason().isRepair()) {
+            assertThat(peers)
+                    .as(approval)
+                    .filteredOn(peer -> !isCrashLooping(peer, incident))
+                    .noneMatch(peer -> isRestarting(peer, incident.at()));
+        }
+        if (member.up() && !peers.isEmpty() && state.service(incident.at()).fails()) {
+            assertThat(responding).as("another copy than " + approval).hasSizeGreaterThan(1);
+        }
+        assertThat(responding).as(approval).noneMatch(node -> UNFLUSHED.stream().anyMatch(node.signals()::isTrue));
+        if (responding.stream().anyMatch(node -> node.signals().isTrue("storage-gap"))) {
+            assertThat(incident.causes())
+                    .as(approval)
+                    .anyMatch(cause -> BLOCK_AN_ELECTION.contains(cause.cause())
+                            && cause.restarts().contains(name));
+        }
+    }
+
+    private static boolean isCrashLooping(ObservedMember peer, Incident incident) {
+        return incident.conditions().stream()
+                .anyMatch(each ->
+                        each.condition().equals("crash-loop") && peer.name().equals(each.subject()));
+    }
+
+    private static boolean isRestarting(ObservedMember peer, Instant now) {
+        boolean joined = !peer.signals().isFalse(Signal.IN_GROUP);
+        Instant since = null;
+        if (peer.stopped() && joined && peer.lastSuccess() != null) {
+            Instant stoppedAt = peer.connectivity().sameFailureSince();
+            boolean hung = peer.failingSince().plusSeconds(RESTART_SECONDS).isBefore(stoppedAt);
+            since = hung || peer.signals().isTrue(Signal.DEGRADED) ? stoppedAt : null;
+        } else if (peer.up() && !joined) {
+            since = peer.lifecycle().startedAt();
+        }
+        return since != null && now.isBefore(since.plusSeconds(RESTART_SECONDS));
+    }
+}
