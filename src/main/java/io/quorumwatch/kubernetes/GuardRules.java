@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li><b>No outage.</b> An approval never takes the voters that work and stay below a majority.
+ *   <li><b>No loss.</b> No approval overrides the protection of data, and only a rollout takes the last member that answers reads.
  *   <li><b>No trap.</b> Otherwise a pod that has ended may go at once, and those that have long served nobody one at a time, survivors last.
  *   <li><b>Unsure is not yes.</b> Only an agent that stays blind falls back to the pods' readiness.
  * </ul>
@@ -41,7 +42,7 @@ final class GuardRules {
     }
 
     /** The first rule that applies decides. */
-    Decision decide(Member pod, Workload workload) {
+    Decision decide(Member pod, Workload workload, boolean rollout) {
         if (pod.phase() == Phase.ENDED || (!pod.responds() && pod.phase() == Phase.NOT_RUNNING)) {
             return Decision.atOnce("not-running");
         }
@@ -54,6 +55,9 @@ final class GuardRules {
         }
         return checkTurn(pod)
                 .or(() -> checkMajority(pod))
+                .or(this::checkData)
+                .or(() -> checkSurvivor(pod, rollout))
+                .or(() -> checkLastReader(pod, rollout))
                 .or(() -> checkScaleDown(pod, workload))
                 .orElseGet(() -> advised
                         ? new Decision(
@@ -63,6 +67,9 @@ final class GuardRules {
 
     /** The other pod that the operator should remove first, if there is one with a fault of its own that may go now. */
     Optional<Member> mayGoInstead(Member refused) {
+        if (advice.protectsData()) {
+            return Optional.empty();
+        }
         return others(
                         refused,
                         other -> other.hasOwnFault()
@@ -125,6 +132,42 @@ final class GuardRules {
                         + advice.majority() + ", so an override can stop the cluster or lose writes. " + step));
     }
 
+    private Optional<Decision> checkData() {
+        return advice.protectsData()
+                ? Optional.of(Decision.refuse(advice.reason(), advice.explanation()))
+                : Optional.empty();
+    }
+
+    /** A StatefulSet may create a missing pod only after a rollout has replaced this one. */
+    private Optional<Decision> checkSurvivor(Member pod, boolean rollout) {
+        if (pod.kind() != WAITS) {
+            return Optional.empty();
+        }
+        return others(
+                        pod,
+                        other -> other.voter() && other.hasOwnFault() && !(rollout && other.phase() == Phase.MISSING))
+                .stream()
+                .findFirst()
+                .map(faulty -> Decision.refuse(
+                        "survivor",
+                        LAST_COPY + " Restore " + faulty.name() + " first, or back the data up before you override."));
+    }
+
+    /** Only what the agent observes counts, because a frozen member's pod can stay ready. */
+    private Optional<Decision> checkLastReader(Member pod, boolean rollout) {
+        boolean last = pod.kind() == WAITS
+                && pod.answersReads()
+                && others(pod, other -> other.answersReads() && other.phase() == Phase.RUNNING)
+                        .isEmpty();
+        return last && !rollout
+                ? Optional.of(
+                        refusal(
+                                situation.isSettling(),
+                                "last-reader",
+                                "The cluster has no leader, and no other member answers reads. Restore the cluster first, as quorumwatch explain describes. A rollout may still replace the pod."))
+                : Optional.empty();
+    }
+
     /** A member that was removed from its cluster may keep running outside it, as a Vault node does. It will never serve again. */
     private Optional<Decision> checkScaleDown(Member pod, Workload workload) {
         boolean removed = workload.intent() == Workload.Intent.SCALE_DOWN
@@ -167,14 +210,6 @@ final class GuardRules {
             return refusal(advice.passing() || situation.isSettling(), advice.reason(), advice.explanation());
         }
         List<String> warnings = pod.kind() == WAITS ? List.of(LAST_COPY) : List.of();
-        List<Member> faulty =
-                others(pod, other -> other.voter() && other.hasOwnFault() && other.phase() != Phase.MISSING);
-        if (pod.kind() == WAITS && !faulty.isEmpty()) {
-            return Decision.refuse(
-                    "survivor",
-                    LAST_COPY + " Restore " + faulty.get(0).name()
-                            + " first, or back the data up before you override.");
-        }
         return pod.isLasting()
                 ? new Decision(Kind.IN_TURN, "serves-nobody", warnings)
                 : Decision.defer(

@@ -183,7 +183,7 @@ final class PodGuard {
             return Future.failedFuture("the pod is already gone");
         }
         GuardRules rules = new GuardRules(situation);
-        Decision decision = rules.decide(member, workload);
+        Decision decision = rules.decide(member, workload, workload.isRollout(removal, pod));
         List<Reservation> recent = advisor.reservations().recent(cluster);
         if (!decision.allowed()) {
             Refusals refusals = new Refusals(cluster, config.namespace(), view, recent, workload, situation);

@@ -39,6 +39,11 @@ record Removal(String namespace, String name, String user, boolean dryRun, JsonN
         return user.equals(CONTROLLERS + "statefulset-controller");
     }
 
+    /** Whether the caller is a controller that replaces pods with those of a new revision. Others remove them from their nodes. */
+    boolean isByWorkloadController() {
+        return isByOperator() || user.matches(CONTROLLERS + "(statefulset|replicaset|daemon-set)-controller");
+    }
+
     /** The same request as a dry run, for the pod as it is now. */
     Removal asDryRun(PodObject pod) {
         return new Removal(namespace, name, user, true, isEviction() ? oldPod : pod.json());

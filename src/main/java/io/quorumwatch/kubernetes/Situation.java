@@ -24,7 +24,14 @@ final class Situation {
     static final long LASTING_SECONDS = 60;
 
     /** A member and its pod. */
-    record Member(String name, boolean voter, boolean responds, Contribution.Kind kind, long seconds, Phase phase) {
+    record Member(
+            String name,
+            boolean voter,
+            boolean responds,
+            Contribution.Kind kind,
+            long seconds,
+            Phase phase,
+            boolean answersReads) {
 
         boolean hasOwnFault() {
             return kind == ABSENT || kind == FAULTY;
@@ -67,7 +74,7 @@ final class Situation {
                 List.of(),
                 Math.max(pods.size(), replicas) / 2 + 1,
                 pods.stream()
-                        .map(pod -> new Contribution(pod, true, false, UNKNOWN, seconds, null))
+                        .map(pod -> new Contribution(pod, true, false, UNKNOWN, seconds, null, false))
                         .toList(),
                 true,
                 null);
@@ -87,7 +94,8 @@ final class Situation {
                 kind = lasting && blind && pod.ready() ? SERVES : UNKNOWN;
             }
         }
-        return new Member(seen.member(), seen.voter(), seen.responds(), kind, seconds, pod.phase());
+        return new Member(
+                seen.member(), seen.voter(), seen.responds(), kind, seconds, pod.phase(), seen.answersReads());
     }
 
     RestartFacts advice() {

@@ -108,6 +108,11 @@ record Workload(Intent intent, NodeState node, JsonNode statefulSet) {
         return intent == Intent.END || (intent == Intent.ORPHAN && deliberate);
     }
 
+    /** Whether the removal can bring the corrected revision that ends an outage. An eviction only moves the pod. */
+    boolean isRollout(Removal removal, PodObject pod) {
+        return !removal.isEviction() && (removal.isByWorkloadController() || hasNewRevisionFor(pod));
+    }
+
     /** Whether Kubernetes still shows a reason for the removal. Those of other callers are unknown. */
     boolean stillWants(Removal removal, PodObject pod) {
         if (removal.isEviction()) {

@@ -116,11 +116,20 @@ record ClusterModel(List<Node> nodes, Reservation reservation) {
     }
 
     Decision decide(int target, Workload.Intent intent) {
+        return decide(target, intent, true);
+    }
+
+    Decision evict(int target) {
+        return decide(target, Workload.Intent.REPLACE, false);
+    }
+
+    private Decision decide(int target, Workload.Intent intent, boolean rollout) {
         Situation situation = situation(target);
         return new GuardRules(situation)
                 .decide(
                         situation.member("" + target).orElseThrow(),
-                        workload(intent, nodes.get(target).nodeLost()));
+                        workload(intent, nodes.get(target).nodeLost()),
+                        rollout);
     }
 
     /** The pod that a refusal names, or -1. */

@@ -23,9 +23,21 @@ class GuardRulesTest {
     private static final Map<String, PodState> ALL_READY = Map.of("0", READY, "1", READY, "2", READY);
 
     private static Decision decide(RestartFacts advice, String pod) {
-        Situation situation = new Situation(advice, ALL_READY, null, ClusterModel.NOW);
+        return decide(advice, pod, ALL_READY);
+    }
+
+    private static Decision decideWhileUnready(RestartFacts advice, String pod) {
+        PodState unready = new PodState(PodState.Phase.RUNNING, 60);
+        return decide(advice, pod, Map.of("0", unready, "1", unready, "2", unready));
+    }
+
+    private static Decision decide(RestartFacts advice, String pod, Map<String, PodState> pods) {
+        Situation situation = new Situation(advice, pods, null, ClusterModel.NOW);
         return new GuardRules(situation)
-                .decide(situation.member(pod).orElseThrow(), ClusterModel.workload(Workload.Intent.REPLACE, false));
+                .decide(
+                        situation.member(pod).orElseThrow(),
+                        ClusterModel.workload(Workload.Intent.REPLACE, false),
+                        true);
     }
 
     private static RestartFacts advice(boolean safe, String reason, boolean specific, List<Contribution> members) {
@@ -54,6 +66,38 @@ class GuardRulesTest {
         assertThat(cluster.decide(0).reason()).isEqualTo("survivor");
         assertThat(cluster.named(0)).isEqualTo(1);
         assertThat(cluster.decide(1).reason()).isEqualTo("serves-nobody");
+    }
+
+    /** An agent of 0.6.0, which may watch the cluster in a fleet, gives this approval. */
+    @Test
+    void noApprovalBypassesTheProtectionOfASurvivor() {
+        ClusterModel cluster = ClusterModel.of(SOUND, DEAD, DEAD);
+        RestartFacts approval =
+                advice(true, "repairs-member", false, cluster.advice(0).members());
+
+        assertThat(decideWhileUnready(approval, "0").reason()).isEqualTo("survivor");
+    }
+
+    @Test
+    void aRefusalThatProtectsDataHoldsAPodThatServesNobody() {
+        List<Contribution> members =
+                ClusterModel.of(SOUND, DEAD, DEAD).advice(1).members();
+
+        assertThat(decideWhileUnready(advice(false, "profile-constraint", true, members), "1")
+                        .reason())
+                .isEqualTo("serves-nobody");
+        assertThat(decideWhileUnready(advice(false, "data-at-risk", true, members), "1"))
+                .isEqualTo(Decision.refuse("data-at-risk", "Why."));
+    }
+
+    @Test
+    void aSurvivorOfMissingPodsGoesOnlyInARollout() {
+        ClusterModel.Node missing = ClusterModel.Node.running(DEAD).in(PodState.Phase.MISSING);
+        ClusterModel cluster =
+                ClusterModel.of(SOUND, DEAD, DEAD).with(1, missing).with(2, missing);
+
+        assertThat(cluster.evict(0).reason()).isEqualTo("survivor");
+        assertThat(cluster.decide(0).reason()).isEqualTo("serves-nobody");
     }
 
     @Test

@@ -65,7 +65,13 @@ final class ModelAdvice {
         for (int i = 0; i < nodes.size(); i++) {
             Contribution seen = sorted.members().get(order.indexOf(i));
             members.add(new Contribution(
-                    "" + i, seen.voter(), seen.responds(), seen.kind(), seen.seconds(), seen.processStart()));
+                    "" + i,
+                    seen.voter(),
+                    seen.responds(),
+                    seen.kind(),
+                    seen.seconds(),
+                    seen.processStart(),
+                    seen.answersReads()));
         }
         return new RestartFacts(
                 sorted.safe(),

@@ -49,6 +49,7 @@ final class SimulatedEtcd {
         private Instant followsFrom = Instant.MIN;
         private double startTime = 1;
         private boolean restarted;
+        private boolean heardLeader;
 
         Server(String name) {
             this.name = name;
@@ -68,6 +69,7 @@ final class SimulatedEtcd {
             refuses = false;
             startTime = (double) now.getEpochSecond();
             restarted = true;
+            heardLeader = false;
         }
     }
 
@@ -148,6 +150,7 @@ final class SimulatedEtcd {
         }
         boolean follows =
                 hasQuorum() && !server.lostLeader && !now.isBefore(server.followsFrom) && server.behaviour.votes();
+        server.heardLeader |= follows;
         Map<String, Boolean> links = new HashMap<>();
         servers.forEach(peer -> links.put(peer.name, server.behaviour.votes() && peer.behaviour.votes()));
         links.remove(server.name);
@@ -159,7 +162,7 @@ final class SimulatedEtcd {
             signals.set(Signal.HEARS_LEADER, follows ? 1 : 0);
             signals.set(Signal.LEARNER, servers.indexOf(server) >= voters ? 1 : 0);
             signals.set(Signal.UNREADY, server.behaviour == Behaviour.FAILS_CHECKS ? 1 : 0);
-            signals.set(Signal.LEADER_CHANGES, leaderChanges);
+            signals.set(Signal.LEADER_CHANGES, server.heardLeader ? leaderChanges + 1 : 0);
             signals.set(Signal.BONDS, Collections.frequency(links.values(), true));
             signals.set(Signal.COMMIT_INDEX, (double) committed);
             signals.set(Signal.APPLIED_INDEX, (double) committed);

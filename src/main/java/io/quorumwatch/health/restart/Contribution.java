@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param responds whether the agent's latest scrape of it succeeded
  * @param seconds how long it has been in this state; 0 if that is unknown
  * @param processStart as in {@link Reservation}
+ * @param answersReads whether it answers reads that need no leader; false from agents up to 0.6.0
  */
 public record Contribution(
         String member,
@@ -26,7 +27,8 @@ public record Contribution(
         boolean responds,
         Kind kind,
         long seconds,
-        @Nullable Double processStart) {
+        @Nullable Double processStart,
+        boolean answersReads) {
 
     /** How a member takes part. */
     public enum Kind {
@@ -79,7 +81,8 @@ public record Contribution(
                 member.up(),
                 kind,
                 Duration.between(since, now).toSeconds(),
-                Double.isFinite(start) ? start : null);
+                Double.isFinite(start) ? start : null,
+                new RestartCost(state, member, quorum, now).answersReads());
     }
 
     /** Peers cannot name a member that the agent has never seen, but the leader may have no link left for it. */

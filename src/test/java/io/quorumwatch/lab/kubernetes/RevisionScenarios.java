@@ -17,6 +17,7 @@ final class RevisionScenarios {
             new Scenario("rollouts-after-rollback", RevisionScenarios::rolloutsAfterRollback),
             new Scenario("rollback-after-outage", RevisionScenarios::rollbackAfterOutage),
             new Scenario("never-formed", RevisionScenarios::neverFormed),
+            new Scenario("last-reader", RevisionScenarios::lastReader),
             new Scenario("rollout-while-hung", RevisionScenarios::rolloutWhileHung),
             Scenario.heavy("agent-upgrade", RevisionScenarios::agentUpgrade));
 
@@ -73,6 +74,25 @@ final class RevisionScenarios {
         site.install("");
         site.apply(good);
         return corrected(site, "the rollback");
+    }
+
+    /** Two pods are forced onto the bad revision. The third still answers reads, so only the correction may take it. */
+    private static String lastReader(Site site) {
+        Members good = site.etcd().alwaysReady();
+        site.begin(good, "");
+        Map<String, String> before = site.startBadRollout();
+        site.kubectl("annotate pod etcd-1 quorumwatch.io/allow-deletion=true");
+        site.kubectl(
+                "patch statefulset etcd --type=merge --patch='{\"spec\":{\"updateStrategy\":{\"rollingUpdate\":{\"partition\":1}}}}'");
+        try (Undo retries = site.retrying()) {
+            Site.await("the second pod is replaced", () -> site.kept(before) == 1);
+        }
+        int evictions = site.refusedEvictions(Duration.ofSeconds(100), "etcd-0");
+        String refusal = site.evict("etcd-0").toString();
+        require(refusal.matches("(?s).*\\((last-reader|survivor)\\).*"), refusal);
+        site.apply(good);
+        return evictions + " evictions of the last member that answers reads were refused; "
+                + corrected(site, "the rollback");
     }
 
     private static String neverFormed(Site site) {
