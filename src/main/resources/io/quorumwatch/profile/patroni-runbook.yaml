@@ -65,18 +65,33 @@ causes:
       action: {repair: dcs, of: none}
   no-successor:
     summary: The primary is gone, and Patroni may promote none of the running replicas.
-    proof: The leader lock is free, and each running replica is too far behind, is excluded from failover or reports a pause.
+    proof: >-
+      The leader lock is free, and each running replica is too far behind, is excluded from failover, needs an absent synchronous standby or
+      reports a pause.
     explains: [leader-absent]
     remedy:
+      - if: [leader-absent, detail.better_replicas]
+        brief: &better-replicas >-
+          Bring {member} on {host} back, or start {detail.better_replicas_described}. A failover to {detail.candidate} would lose {detail.loss}.
+        intro: >-
+          Bring {member} on {host} back, which loses nothing. If you cannot, start {detail.better_replicas_described}, and allow 20 s for a
+          promotion. Only if none of them can return, fail over, which loses {detail.loss}.
+        backup: &fence-primary Make sure that {host} is off or runs no PostgreSQL. Keep its disk as a backup, and copy that before {member} rejoins.
+        destructive: &promote-candidate >-
+          If {detail.candidate} has the tag `nofailover` or `failover_priority: 0`, remove it, reload its Patroni and allow 20 s for a promotion.
+          If there is still no primary, run `patronictl failover --candidate {detail.candidate}`, and check the result with `patronictl list`.
+        action: &start-better [{start: member}, {start: detail.better_replicas}]
+        then: &fail-over [{stop: member}, {run: failover, of: detail.candidate, loses-writes: true}]
       - if: [leader-absent]
         brief: Bring {member} on {host} back. If you cannot, fail over with the full procedure, which loses {detail.loss}.
         intro: Bring {member} on {host} back, which loses nothing. Only if you cannot, fail over, which loses {detail.loss}.
-        backup: Make sure that {host} is off or runs no PostgreSQL. Keep its disk as a backup, and copy that before {member} rejoins.
-        destructive: >-
-          If {detail.candidate} has the tag `nofailover` or `failover_priority: 0`, remove it, reload its Patroni and allow 20 s for a promotion.
-          If there is still no primary, run `patronictl failover --candidate {detail.candidate}`, and check the result with `patronictl list`.
+        backup: *fence-primary
+        destructive: *promote-candidate
         action: {start: member}
-        then: [{stop: member}, {run: failover, of: detail.candidate, loses-writes: true}]
+        then: *fail-over
+      - if: [detail.better_replicas]
+        step: *better-replicas
+        action: *start-better
       - step: Bring {member} on {host} back. A failover would lose {detail.loss}.
         action: {start: member}
       - check: Check whether {member} on {host} can be brought back, and whether `patronictl list` shows another primary.
@@ -219,20 +234,23 @@ remedies:
       Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}). Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
       paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
     action: {inspect: [status, dcs, log], of: voters}
+  # With an absent node, only no-successor knows which replicas to try before a failover.
   leader-absent.note:
     - if: [member-down]
       unless: [dcs-unreachable]
       step:
         - &dcs No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
-        - &failover >-
-          If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it. Then run
-          `patronictl failover`, choose the replica with the least lag, and check the result with `patronictl list`. Writes that it has not
-          received are lost.
-      action: &fail-over [{inspect: dcs}, {run: failover, of: none, loses-writes: true}]
+        - An absent node can have writes that the running ones lack, so try to start each before a manual failover.
+      action: [{inspect: dcs}, {start: absent}]
     - if: [postgres-stopped]
       unless: [dcs-unreachable]
-      step: [*dcs, *failover]
-      action: *fail-over
+      step:
+        - *dcs
+        - >-
+          If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it, and try to start
+          it on every replica. Then run `patronictl failover`, choose the replica with the least lag, and check the result with
+          `patronictl list`. Writes that it has not received are lost.
+      action: [{inspect: dcs}, {run: failover, of: none, loses-writes: true}]
     - step: *dcs
       action: {inspect: dcs}
   quorum-lost.first:

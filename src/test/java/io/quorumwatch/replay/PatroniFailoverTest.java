@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Restarts of the primary, on made-up responses that follow the timeline of a rollout on Kubernetes. */
 @Tag("simulation")
@@ -53,6 +54,21 @@ class PatroniFailoverTest {
                 .flatMap(Incident::conditions)
                 .isNotEmpty()
                 .noneMatch(IncidentCondition::unplanned);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sync-standby-lost", "quorum-standby-lost"})
+    void anAbsentSynchronousStandbyIsNamedBeforeAFailover(String recording) {
+        List<RankedCause> withFailover = Replayed.of("recordings/patroni/" + recording).incidents().stream()
+                .flatMap(incident -> incident.causes().stream())
+                .filter(cause -> cause.next().contains("patronictl failover"))
+                .toList();
+
+        assertThat(withFailover).isNotEmpty().allSatisfy(cause -> {
+            assertThat(cause.firstStep().text()).contains("start pg-2 (it was a synchronous standby)");
+            assertThat(cause.next()).containsSubsequence("start pg-2", "patronictl failover --candidate pg-3");
+            assertThat(cause.next()).containsOnlyOnce("patronictl failover");
+        });
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.patroni;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -9,17 +10,23 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.picture.Leadership;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /** The primary is gone and its lock is free, but Patroni may promote none of the running replicas. */
 public final class SuccessorDiagnosis implements Diagnosis {
 
     private static final String CAUSE = "no-successor";
     private static final double MEGABYTE = 1e6;
+
+    /** Nodes that were last scraped within this time of each other may have failed together. */
+    private static final Duration SAME_FAILURE = Duration.ofSeconds(30);
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
@@ -32,8 +39,11 @@ public final class SuccessorDiagnosis implements Diagnosis {
         List<MemberCase> replicas = file.committee().stream()
                 .filter(member -> member.answers() && member.claim().isInGroup())
                 .toList();
+        List<MemberCase> absent = file.committee().stream()
+                .filter(member -> !member.name().equals(primary.name()) && !replicas.contains(member))
+                .toList();
         List<Fact> obstacles = replicas.stream()
-                .flatMap(replica -> obstacle(replica, primary).stream())
+                .flatMap(replica -> obstacle(replica, primary, absent).stream())
                 .map(text -> Fact.observed(() -> text))
                 .toList();
         if (obstacles.size() < replicas.size()
@@ -51,16 +61,56 @@ public final class SuccessorDiagnosis implements Diagnosis {
                         .thenComparing(MemberCase::name));
         Step step =
                 Step.of(CAUSE, primary).with("candidate", candidate.name()).with("loss", loss(lag(candidate, primary)));
-        return List.of(Hypothesis.proven(CAUSE, null, obstacles, () -> step));
+        return List.of(
+                Hypothesis.proven(CAUSE, null, obstacles, () -> withBetterReplicas(step, absent, candidate, primary)));
     }
 
-    private static Optional<String> obstacle(MemberCase replica, MemberCase primary) {
+    /** Adds the absent replicas that can have writes which the candidate lacks. */
+    private static Step withBetterReplicas(
+            Step step, List<MemberCase> absent, MemberCase candidate, MemberCase primary) {
+        Map<String, String> better = new TreeMap<>();
+        for (MemberCase replica : absent) {
+            advantage(replica, candidate, primary)
+                    .ifPresent(reason -> better.put(replica.name(), replica.name() + " (" + reason + ")"));
+        }
+        return better.isEmpty()
+                ? step
+                : step.with("better_replicas", List.copyOf(better.keySet()))
+                        .with("better_replicas_described", Fact.list(List.copyOf(better.values())));
+    }
+
+    /** Empty only if the replica had left before the primary, and the candidate has everything that it had then. */
+    private static Optional<String> advantage(MemberCase replica, MemberCase candidate, MemberCase primary) {
+        if (isSynchronous(replica)) {
+            return Optional.of("it was a synchronous standby");
+        }
+        double lead = lag(candidate, replica);
+        if (lead > 0) {
+            return Optional.of("it was further ahead");
+        }
+        MemberReading own = replica.page();
+        MemberReading last = primary.page();
+        boolean leftEarlier = own != null
+                && last != null
+                && own.answeredAt().plus(SAME_FAILURE).isBefore(last.answeredAt());
+        return leftEarlier && lead <= 0 ? Optional.empty() : Optional.of("it may be further ahead");
+    }
+
+    private static boolean isSynchronous(MemberCase replica) {
+        return signals(replica).isTrue("synchronous");
+    }
+
+    private static Optional<String> obstacle(MemberCase replica, MemberCase primary, List<MemberCase> absent) {
         Signals signals = signals(replica);
         if (signals.isTrue("paused")) {
             return Optional.of(replica.name() + " reports that failover is paused");
         }
         if (signals.isFalse(Signal.CAN_LEAD)) {
             return Optional.of(replica.name() + " is excluded by its tags, its watchdog or synchronous mode");
+        }
+        // With quorum commit, that many standbys can have confirmed a write that no running one has.
+        if (absent.stream().filter(SuccessorDiagnosis::isSynchronous).count() >= signals.get("synchronous-count")) {
+            return Optional.of(replica.name() + " cannot compare its position with the absent synchronous standbys");
         }
         return lag(replica, primary) > signals.get("max-takeover-lag")
                 ? Optional.of(replica.name() + " is further behind " + primary.name()
