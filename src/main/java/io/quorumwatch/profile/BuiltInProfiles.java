@@ -14,7 +14,7 @@ import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Signature;
 import io.quorumwatch.profile.vault.LeaderAddressDeriver;
 import io.quorumwatch.profile.zksync.ZksyncDeriver;
-import io.quorumwatch.profile.zookeeper.ZxidDeriver;
+import io.quorumwatch.profile.zookeeper.ZooKeeperDeriver;
 import io.quorumwatch.source.exposition.Page;
 import java.io.IOException;
 import java.io.InputStream;
@@ -117,7 +117,8 @@ final class BuiltInProfiles {
                 new Derivers(
                         ZksyncDeriver.FAMILIES, false, (kind, cluster, others) -> new ZksyncDeriver(kind, cluster));
             case "vault" -> new Derivers(List.of(), false, (kind, cluster, others) -> new LeaderAddressDeriver());
-            case "zookeeper" -> new Derivers(List.of(), false, (kind, cluster, others) -> new ZxidDeriver());
+            case "zookeeper" ->
+                new Derivers(List.of(), false, (kind, cluster, others) -> new ZooKeeperDeriver(cluster));
             default -> null;
         };
     }

@@ -62,9 +62,6 @@ final class RestartRoute {
     Future<Answer> respond(ClusterRequest request) {
         Instant requestedAt = clock.wall();
         return validated(request, (cluster, member) -> {
-            if (cluster.votes() == 0) {
-                return advise(request, requestedAt, 0);
-            }
             DeliveryOptions options =
                     new DeliveryOptions().setLocalOnly(true).setSendTimeout(REFRESH_TIMEOUT.toMillis());
             // After a failed refresh, the advice names the members whose results are stale.

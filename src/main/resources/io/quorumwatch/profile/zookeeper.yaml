@@ -48,12 +48,15 @@ signals:
     - {request: state, field: /zabstate, not-equals: unknown}
     - {request: state, field: /command, equals: [srvr, server_stats]}
   leads:
+    # A standalone server leads, unless there is an ensemble.
+    - &single-server {metrics: [server_state], how: derived}
     - {request: state, field: /is_leader}
     - {request: state, field: /server_stats/server_state, equals: leader, missing: 0}
   hears-leader:
+    - *single-server
     - {request: state, field: /zabstate, equals: broadcast}
     - {request: state, field: /server_stats/server_state, equals: [leader, follower, observer], missing: 0}
-  alone: [{request: state, field: /server_stats/server_state, equals: standalone, missing: 0}]
+  alone: [*single-server, {request: state, field: /server_stats/server_state, equals: standalone, missing: 0}]
   zxid: [{request: state, field: /server_stats/last_processed_zxid}]
   # Not the whole zxid: a new leader reports its own epoch at once, but its followers do so only after the first write.
   commit-index: [{request: state, field: /zab_counter}, {metrics: [last_processed_zxid], how: derived}]

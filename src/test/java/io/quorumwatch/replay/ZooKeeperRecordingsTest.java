@@ -21,6 +21,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings of ZooKeeper 3.9.4. All but {@code behind-nat} have the responses to {@code zabstate} that earlier releases requested. */
@@ -56,6 +57,25 @@ class ZooKeeperRecordingsTest {
         assertThat(watch.clusterState().reading().signals().asMap())
                 .containsEntry(Signal.TERM, 5.0)
                 .containsEntry(Signal.COMMIT_INDEX, (double) 0x8000_0007L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"standalone, 0", "follower, 1"})
+    void aSingleStandaloneServerIsAFaultOnlyIfItWasInAnEnsemble(String firstState, double alone) {
+        VirtualWatch watch = new VirtualWatch(
+                "clusters: [{name: zk, profile: zookeeper, members: [{name: z1, metrics: 'http://z1:8080'}]}]",
+                Instant.EPOCH,
+                any -> FamilyFilter.NONE);
+        Instant now = Instant.EPOCH;
+        for (String state : List.of(firstState, "standalone")) {
+            String srvr = "{\"command\": \"server_stats\", \"server_stats\": {\"server_state\": \"" + state + "\"}}";
+            JsonResponse response = JsonResponse.of(200, StandardCharsets.UTF_8.encode(srvr));
+            now = now.plusSeconds(1);
+            watch.look(RecordedLooks.of(1, now, now, "z1", null, 200, "", false, null, Map.of("state", response)));
+        }
+
+        assertThat(watch.clusterState().reading().signals().get("alone")).isEqualTo(alone);
+        assertThat(watch.clusterState().reading().signals().get(Signal.LEADS)).isEqualTo(1 - alone);
     }
 
     @ParameterizedTest

@@ -1,0 +1,52 @@
+package io.quorumwatch.profile.zookeeper;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.reading.Deriver;
+import io.quorumwatch.profile.reading.PageIndex;
+import io.quorumwatch.profile.reading.Scope;
+import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.Look;
+import java.util.Set;
+
+/** Splits a zxid into the term and the commit index, and tells a single server from one that has left its ensemble. */
+public final class ZooKeeperDeriver implements Deriver {
+
+    private static final String ZXID = "state#/server_stats/last_processed_zxid";
+    private static final Set<String> ENSEMBLE_STATES = Set.of("leader", "follower", "observer");
+
+    /** Once true, it stays so: a standalone server then accepts writes that the ensemble never sees. */
+    private boolean isEnsemble;
+
+    public ZooKeeperDeriver(ClusterConfig cluster) {
+        isEnsemble = cluster.members().size() > 1 || cluster.parameters().number("committee-size", 0) > 1;
+    }
+
+    @Override
+    public Derivation derive(Look look, PageIndex page, boolean restarted) {
+        Signals.Builder signals = new Signals.Builder();
+        page.samples(ZXID).forEach(sample -> {
+            long zxid = (long) sample.value();
+            signals.set(Signal.TERM, (double) (zxid >>> Integer.SIZE));
+            signals.set(Signal.COMMIT_INDEX, (double) (zxid & 0xffff_ffffL));
+        });
+
+        JsonResponse response = look.responses().get("state");
+        String state = response == null
+                ? ""
+                : response.json().at("/server_stats/server_state").asText();
+        isEnsemble |= ENSEMBLE_STATES.contains(state);
+        if (state.equals("standalone") && !isEnsemble) {
+            signals.set(Signal.LEADS, 1);
+            signals.set(Signal.HEARS_LEADER, 1);
+            signals.set("alone", 0);
+        }
+        return new Derivation(Scope.ALL, signals.build(), null, null);
+    }
+
+    @Override
+    public void keepOnly(Set<String> members) {
+        isEnsemble |= members.size() > 1;
+    }
+}
