@@ -57,6 +57,19 @@ class QuickStartIT {
         }
     }
 
+    @Test
+    void theDemoBeginsWithItsAddressAndThenAnswers() {
+        List<String> command = List.of(home.resolve("scripts/run").toString(), "--listen", "127.0.0.1:0");
+        try (ChildProcess demo = ChildProcess.start(
+                "run", files.path(), Map.of("JAVA_HOME", System.getProperty("java.home")), command)) {
+            assertThat(demo.awaitLine("its address", Waiting.LIMIT, line -> line.contains("127.0.0.1")))
+                    .startsWith("Open http://127.0.0.1:");
+            assertThat(demo.awaitLine(
+                            "an answer", Waiting.LIMIT, line -> line.startsWith("{") || line.contains("finalizing?")))
+                    .startsWith("  Are rounds finalizing?");
+        }
+    }
+
     private ChildProcess start(String... arguments) {
         List<String> command = Stream.concat(
                         Stream.of(home.resolve("scripts").resolve("quorumwatch").toString()), Arrays.stream(arguments))
