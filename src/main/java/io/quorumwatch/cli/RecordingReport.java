@@ -8,7 +8,9 @@ import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.JsonLines;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DurationText;
+import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.log.LogFormat;
+import io.quorumwatch.replay.Recorder;
 import io.quorumwatch.replay.RecordingQueue.Tally;
 import io.quorumwatch.time.AgentClock;
 import java.nio.file.Path;
@@ -66,7 +68,8 @@ final class RecordingReport {
         if (tally.lostLooks() + tally.lostLines() > 0) {
             int unused = new Complaints(console)
                     .say(
-                            lost(tally).substring(2) + ": the disk was too slow, or responses were too large",
+                            lost(tally).substring(2) + ": the disk was too slow, or responses exceeded the limit of "
+                                    + LimitText.bytes(Recorder.LARGEST_PAGE),
                             ExitCode.OK);
         }
     }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 public final class Recorder extends VerticleBase {
 
     /** Thirty times the page of a real etcd member; a larger one is left out. */
-    private static final int LARGEST_PAGE = 4 << 20;
+    public static final int LARGEST_PAGE = 4 << 20;
 
     private final List<ClusterConfig> clusters;
     private final Profiles profiles;

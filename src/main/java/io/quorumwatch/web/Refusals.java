@@ -2,6 +2,7 @@ package io.quorumwatch.web;
 
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.quorumwatch.internal.LimitText;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 
@@ -14,9 +15,14 @@ final class Refusals {
             Answer.refusal(400, "the path or query cannot be decoded", "write % as %25 and use UTF-8");
     private static final Answer FAULT =
             Answer.refusal(500, "internal error", "check the agent's log and report the error");
-    private static final Answer URI_TOO_LONG = Answer.refusal(414, "the request line is too long", "use a shorter URL");
-    private static final Answer HEAD_TOO_LARGE =
-            Answer.refusal(431, "the request headers are too large", "send fewer and shorter headers");
+    private static final Answer URI_TOO_LONG = Answer.refusal(
+            414,
+            "the request line is too long",
+            "use a shorter URL; the limit is " + LimitText.bytes(WebLimits.DEFAULT.uriBytes()));
+    private static final Answer HEAD_TOO_LARGE = Answer.refusal(
+            431,
+            "the request headers are too large",
+            "send at most " + LimitText.bytes(WebLimits.DEFAULT.headerBytes()) + " of headers");
     private static final Answer MALFORMED = Answer.refusal(400, "malformed request", "send a valid HTTP/1.1 request");
 
     private Refusals() {}
