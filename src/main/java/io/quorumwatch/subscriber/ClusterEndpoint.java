@@ -61,9 +61,16 @@ public final class ClusterEndpoint extends VerticleBase {
                         .filter(each -> !each.status().healthy())
                         .findFirst()
                         .orElse(null);
-        Impact.Service state =
-                failing == null ? Impact.Service.SERVING : whileFailing(failing, failing.equals(service), incident);
-        String reason = failing == null || state == Impact.Service.SERVING ? null : failing.reason();
+        if (failing == null) {
+            // Health stays ready through an election, and a report must not contradict its own incident.
+            Impact impact = incident == null ? null : incident.impact();
+            return impact == null || impact.service() == Impact.Service.SERVING
+                    ? new ClusterReport(cluster, Impact.Service.SERVING, status, null, incident)
+                    : new ClusterReport(
+                            cluster, Impact.Service.UNKNOWN, status, Service.Reason.UNCONFIRMED.word(), incident);
+        }
+        Impact.Service state = whileFailing(failing, failing.equals(service), incident);
+        String reason = state == Impact.Service.SERVING ? null : failing.reason();
         return new ClusterReport(cluster, state, status, reason, incident);
     }
 

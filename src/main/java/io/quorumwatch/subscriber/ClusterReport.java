@@ -5,6 +5,8 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * The current state of one cluster.
  *
  * @param watched the cluster's name
- * @param service whether clients can use it. Like a readiness probe, it stays {@code SERVING} through an ordinary election
+ * @param service whether clients can use it. It can be {@code UNKNOWN} during an election, while the status stays healthy
  * @param status the status of {@code /health/CLUSTER}; {@code NOT_READY} while no agent responds
  * @param reason a key that says why the service is not {@code SERVING}, such as {@code no-leader} or {@link #NO_AGENT}; otherwise null
  * @param incident its open incident, or null. While no agent responds, it is the last one known
@@ -43,6 +45,17 @@ public record ClusterReport(
                 constant(HealthStatus.class, json.getString("status")),
                 json.getString("reason"),
                 incident == null ? null : JsonForm.read(Incident.class, plain(incident)));
+    }
+
+    /** Ignores changes of an incident's evidence and durations, which come with every scrape. */
+    boolean repeats(@Nullable ClusterReport other) {
+        return other != null && essentials().equals(other.essentials());
+    }
+
+    private List<?> essentials() {
+        return incident == null
+                ? Arrays.asList(service, status, reason)
+                : Arrays.asList(service, status, reason, incident.id(), incident.severity(), incident.summary());
     }
 
     JsonObject toJson() {

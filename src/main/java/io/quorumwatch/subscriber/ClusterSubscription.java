@@ -1,7 +1,5 @@
 package io.quorumwatch.subscriber;
 
-import java.lang.annotation.ElementType;
-import java.lang.annotation.Target;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.time.PollLoop;
@@ -14,6 +12,8 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * Follows one cluster on the event bus.
  *
  * <pre>{@code
- * ClusterSubscription.open(vertx, "kv", report -> acceptWork = report.service() == Impact.Service.SERVING);
+ * ClusterSubscription.open(vertx, "kv", report -> acceptWork = report.status().healthy());
  * }</pre>
  *
  * <p>The handler gets the current state first, and then each change. It may be opened before the agent is deployed, and outlives it: while
@@ -102,7 +102,7 @@ public final class ClusterSubscription {
         if (outdated) {
             refresh();
         }
-        if (!closed && !report.equals(last)) {
+        if (!closed && !report.repeats(last)) {
             last = report;
             handler.handle(report);
         }

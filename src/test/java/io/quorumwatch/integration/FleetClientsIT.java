@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Origin;
 import io.quorumwatch.config.ListenAddress;
+import io.quorumwatch.example.ClusterFollower;
 import io.quorumwatch.example.FleetSubscriber;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.browser.Browser;
@@ -119,8 +120,14 @@ class FleetClientsIT {
                     "current health", AgentFleet.TIMEOUT, () -> Waiting.await(subscriber.currentHealth()));
             assertThat(Origin.of(health)).isIn(AgentFleet.NAMES);
             assertThat(health.body().components()).containsKey("kv/leader");
+            List<String> reports = new CopyOnWriteArrayList<>();
+            Waiting.await(vertx.deployVerticle(new ClusterFollower(reports::add)));
 
             kv.loseQuorum();
+            Eventually.passes(
+                    "a subscription follows",
+                    AgentFleet.TIMEOUT,
+                    () -> assertThat(reports).anyMatch(line -> line.startsWith("NOT_SERVING: kv")));
             Eventually.passes(
                     "health, verdicts and incidents arrive",
                     AgentFleet.TIMEOUT,
