@@ -25,7 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The answers on recordings. Times are seconds since the first scrape. */
-@Tag("simulation")
 class AnswersTest {
 
     private static final Map<String, List<ClusterSnapshot>> REPLAYED = new ConcurrentHashMap<>();
@@ -48,6 +47,7 @@ class AnswersTest {
                 "recordings/zookeeper/idle",
                 "recordings/interop/valid-and-reverted"
             })
+    @Tag("simulation")
     void aHealthyClusterGetsOnlyYesUntilItsDataIsStale(String recording) {
         List<ClusterSnapshot> snapshots = replay(recording);
         ClusterSnapshot last = snapshots.get(snapshots.size() - 1);
@@ -89,6 +89,7 @@ class AnswersTest {
             netsy/single-node          | 30   | write-path  | YES     | synchronous writes
             interop/forgery-replaced   | 32   | messages    | NO      | invalid cross-chain message
             """)
+    @Tag("simulation")
     void statesWhatIsSeen(String recording, int second, String key, State state, String text) {
         ClusterSnapshot cluster = at("recordings/" + recording, second);
         assertThat(new Answers(cluster, cluster.at()).all())
@@ -102,6 +103,7 @@ class AnswersTest {
     }
 
     @Test
+    @Tag("simulation")
     void aSilentWatcherProvesNothingAlthoughScrapesGoOn() {
         ClusterSnapshot scraped = at("recordings/netsy/slow-replication", 40);
         for (VerdictTable table : List.of(
@@ -122,6 +124,7 @@ class AnswersTest {
                 "zipnet/scrapes-dropped",
                 "netsy/rolling-restart-idle"
             })
+    @Tag("simulation")
     void serviceIsNeverYesWithoutProofAndEveryUnknownSaysWhatItNeeds(String recording) {
         assertThat(replay("recordings/" + recording)).isNotEmpty().allSatisfy(cluster -> {
             List<Answer> answers = new Answers(cluster, cluster.at()).all();

@@ -17,7 +17,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the runbook says of registries, catalogue and bootstrap. */
-@Tag("simulation")
 class DiscoveryRulesTest {
 
     private final Scene scene = Scene.committee(3, Map.of("expected-clients", 12L));
@@ -115,6 +114,7 @@ class DiscoveryRulesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aCatalogueThatMovesAndStaysIsAShift() {
         catalog(40);
         scene.run(200);
@@ -128,6 +128,7 @@ class DiscoveryRulesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aNewLevelThatStandsForHalfAnHourIsUsual() {
         catalog(40);
         scene.run(200);
@@ -142,6 +143,7 @@ class DiscoveryRulesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aCatalogueThatWaversByTwoOrJumpsForAMomentIsAsUsual() {
         catalog(500);
         scene.run(200);
@@ -158,6 +160,7 @@ class DiscoveryRulesTest {
     }
 
     @Test
+    @Tag("simulation")
     void aCatalogueThatGrowsSlowlyIsFollowed() {
         catalog(100);
         scene.run(200);
@@ -180,6 +183,7 @@ class DiscoveryRulesTest {
     }
 
     @Test
+    @Tag("simulation")
     void afterARestartOfTheAgentTheUsualSizeIsLearnedAnew() {
         catalog(40);
         scene.run(200);
@@ -214,6 +218,7 @@ class DiscoveryRulesTest {
     }
 
     @Test
+    @Tag("simulation")
     void discoveryThatHasEndedStaysSoUntilTheMemberStartsAnew() {
         scene.run(10);
         scene.logs(3, EventKind.DISCOVERY_ENDED, Map.of());
