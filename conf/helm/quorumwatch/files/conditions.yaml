@@ -65,7 +65,7 @@ vault: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-mis
   member-unstable, crash-loop, watcher-blind, cluster-not-ready, node-sealed, node-removed,
   node-uninitialized, audit-failing, audit-slow, audit-device-failing, storage-failing,
   leader-lookup-failing, requests-stuck, autopilot-unhealthy, apply-backlog, token-expiring,
-  file-descriptors-low]
+  license-expiring, file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-fruitless,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten,
   history-diverging, member-lagging, catch-up-stuck, commit-frozen, no-serving-member,
