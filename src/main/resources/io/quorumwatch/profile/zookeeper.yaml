@@ -56,7 +56,7 @@ signals:
     - *single-server
     - {request: state, field: /zabstate, equals: broadcast}
     - {request: state, field: /server_stats/server_state, equals: [leader, follower, observer], missing: 0}
-  alone: [*single-server, {request: state, field: /server_stats/server_state, equals: standalone, missing: 0}]
+  alone: [{request: state, field: /server_stats/server_state, equals: standalone, missing: 0}]
   zxid: [{request: state, field: /server_stats/last_processed_zxid}]
   # Not the whole zxid: a new leader reports its own epoch at once, but its followers do so only after the first write.
   commit-index: [{request: state, field: /zab_counter}, {metrics: [last_processed_zxid], how: derived}]

@@ -36,17 +36,20 @@ class HarmlessAdviceTest {
         Replayed replayed = Replayed.of("recordings/netsy/certificates-renewed");
 
         assertThat(replayed.adviceAt(90, "node-2").message()).contains("not yet in object storage");
-        assertApproved(replayed, "node-2", 110, Replayed.END);
+        assertApproved(replayed, "node-2", 110, 125);
+        assertThat(replayed.adviceAt(126, "node-2").reason())
+                .as("while node-3 is restarted")
+                .isEqualTo(RestartAdvice.Reason.RESTART_UNDER_WAY);
+        assertApproved(replayed, "node-2", 128, Replayed.END);
     }
 
     @Test
     void nodesThatWaitForAResignedPrimaryRestartAfterTheElector() {
         Replayed replayed = Replayed.of("recordings/netsy/started-after-resignation");
 
-        assertThat(replayed.advice())
-                .filteredOn(change -> change.advice().reason() == RestartAdvice.Reason.RECOMMENDED)
-                .extracting(change -> change.member())
-                .startsWith("node-2");
+        // The Elector only waits for the two nodes that have just started.
+        assertThat(replayed.adviceAt(60, "node-2").reason()).isEqualTo(RestartAdvice.Reason.RESTART_UNDER_WAY);
+        assertThat(replayed.adviceAt(60, "node-1").reason()).isEqualTo(RestartAdvice.Reason.NOT_CAUGHT_UP);
         assertApproved(replayed, "node-1", 70, 85);
         assertApproved(replayed, "node-3", 100, 112);
         assertThat(replayed.fired()).doesNotContain("object-storage-gap");

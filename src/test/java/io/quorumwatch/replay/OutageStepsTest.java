@@ -138,7 +138,7 @@ class OutageStepsTest {
     @Test
     void theElectorStaysApprovedWhileItsPeersCrash() {
         Replayed run = Replayed.of("recordings/netsy/certificates-renewed");
-        for (int second = 107; second < 170; second++) {
+        for (int second = 128; second < 170; second++) {
             assertThat(run.adviceAt(second, "node-2").safe())
                     .as("second %d", second)
                     .isTrue();

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.picture.Change;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -37,11 +38,15 @@ public final class RepairPromise {
         if (advice.reason().isRepair()) {
             assertThat(peers)
                     .as(approval)
-                    .filteredOn(peer -> !isCrashLooping(peer, incident))
+                    // A process that ends soon after its start has crashed.
+                    .filteredOn(peer -> starts(state, peer, incident.at(), 30) <= (peer.up() ? 1 : 0))
                     .noneMatch(peer -> isRestarting(peer, incident.at()));
         }
         if (member.up() && !peers.isEmpty() && state.service(incident.at()).fails()) {
-            assertThat(responding).as("another copy than " + approval).hasSizeGreaterThan(1);
+            assertThat(state.members())
+                    .as("another copy than " + approval)
+                    .anyMatch(other ->
+                            !other.equals(member) && (other.up() || starts(state, other, incident.at(), 60) > 1));
         }
         assertThat(responding).as(approval).noneMatch(node -> UNFLUSHED.stream().anyMatch(node.signals()::isTrue));
         if (responding.stream().anyMatch(node -> node.signals().isTrue("storage-gap"))) {
@@ -52,10 +57,11 @@ public final class RepairPromise {
         }
     }
 
-    private static boolean isCrashLooping(ObservedMember peer, Incident incident) {
-        return incident.conditions().stream()
-                .anyMatch(each ->
-                        each.condition().equals("crash-loop") && peer.name().equals(each.subject()));
+    private static long starts(ClusterState state, ObservedMember peer, Instant now, int seconds) {
+        return state.picture(now).changesSince(now.minusSeconds(seconds)).stream()
+                .filter(change ->
+                        change instanceof Change.Restarted each && each.member().equals(peer.name()))
+                .count();
     }
 
     private static boolean isRestarting(ObservedMember peer, Instant now) {

@@ -60,8 +60,8 @@ class ZooKeeperRecordingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"standalone, 0", "follower, 1"})
-    void aSingleStandaloneServerIsAFaultOnlyIfItWasInAnEnsemble(String firstState, double alone) {
+    @CsvSource({"standalone, 1", "follower, 0"})
+    void aSingleStandaloneServerLeadsUnlessItWasInAnEnsemble(String firstState, double leads) {
         VirtualWatch watch = new VirtualWatch(
                 "clusters: [{name: zk, profile: zookeeper, members: [{name: z1, metrics: 'http://z1:8080'}]}]",
                 Instant.EPOCH,
@@ -74,8 +74,7 @@ class ZooKeeperRecordingsTest {
             watch.look(RecordedLooks.of(1, now, now, "z1", null, 200, "", false, null, Map.of("state", response)));
         }
 
-        assertThat(watch.clusterState().reading().signals().get("alone")).isEqualTo(alone);
-        assertThat(watch.clusterState().reading().signals().get(Signal.LEADS)).isEqualTo(1 - alone);
+        assertThat(watch.clusterState().reading().signals().get(Signal.LEADS)).isEqualTo(leads);
     }
 
     @ParameterizedTest

@@ -80,7 +80,7 @@ final class RestartCheck {
         if (!outage && !approval.isRepair()) {
             return Optional.empty();
         }
-        return refuse(Reason.RESTART_UNDER_WAY, new RestartsUnderWay(state, target, quorum, conditions, now).members())
+        return refuse(Reason.RESTART_UNDER_WAY, new RestartsUnderWay(state, target, quorum, now).members())
                 .or(this::checkLastCopy);
     }
 

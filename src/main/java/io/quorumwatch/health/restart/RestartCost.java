@@ -3,6 +3,7 @@ package io.quorumwatch.health.restart;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,11 +17,12 @@ record RestartCost(ClusterState state, ObservedMember target, RestartQuorum quor
         return reads().isPresent();
     }
 
-    /** Whether it is the only one of several replicas that responds. The others' disks may be gone. */
+    /** Whether it is the only one of several replicas that responds. The others' disks may be gone, unless one keeps starting. */
     boolean holdsLastCopy() {
-        List<ObservedMember> responding =
-                quorum.replicas().stream().filter(ObservedMember::up).toList();
-        return quorum.votes() > 1 && responding.equals(List.of(target));
+        List<ObservedMember> present = quorum.replicas().stream()
+                .filter(member -> member.up() || quorum.startsWithin(member, Duration.ofMinutes(1)) > 1)
+                .toList();
+        return quorum.votes() > 1 && target.up() && present.equals(List.of(target));
     }
 
     /** For a person who knows of a reason to restart the member that the agent cannot see. */

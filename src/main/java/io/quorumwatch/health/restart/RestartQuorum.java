@@ -13,6 +13,7 @@ import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
+import io.quorumwatch.state.picture.Change;
 import io.quorumwatch.state.picture.Presence;
 import java.time.Duration;
 import java.time.Instant;
@@ -295,6 +296,14 @@ final class RestartQuorum {
     boolean isUnstable(ObservedMember member) {
         Stability stability = state.stability(member.name());
         return stability.interrupted() || now.isBefore(stability.unstableUntil());
+    }
+
+    /** How many new processes of the member have responded within this time. */
+    long startsWithin(ObservedMember member, Duration period) {
+        return state.picture(now).changesSince(now.minus(period)).stream()
+                .filter(change -> change instanceof Change.Restarted restarted
+                        && restarted.member().equals(member.name()))
+                .count();
     }
 
     private static boolean stoppedApplying(ObservedMember member) {

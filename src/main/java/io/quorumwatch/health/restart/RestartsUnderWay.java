@@ -1,8 +1,6 @@
 package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Connectivity;
 import io.quorumwatch.state.ObservedMember;
@@ -19,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the other members that are being restarted, so that repairs run one at a time even without a reservation. A restart is under way
  * from the stop of a failing member's process until the next one has joined its group.
  */
-record RestartsUnderWay(
-        ClusterState state, ObservedMember target, RestartQuorum quorum, RestartConditions conditions, Instant now) {
+record RestartsUnderWay(ClusterState state, ObservedMember target, RestartQuorum quorum, Instant now) {
 
     /** A member that stays stopped for longer is down. One that takes longer to join may be unable to before the next repair. */
     static final Duration LIMIT = Duration.ofSeconds(30);
@@ -34,9 +31,9 @@ record RestartsUnderWay(
                 .toList();
     }
 
-    /** Its restarts would never leave a turn for another member. */
+    /** Whether its process has ended soon after a start. Such restarts would hardly leave a turn for another member. */
     private boolean isCrashLooping(ObservedMember peer) {
-        return conditions.state(Condition.CRASH_LOOP.key(), peer.name()) == VerdictState.FIRING;
+        return quorum.startsWithin(peer, LIMIT) > (peer.up() ? 1 : 0);
     }
 
     private boolean isRestarting(ObservedMember peer) {

@@ -40,7 +40,6 @@ public final class ZooKeeperDeriver implements Deriver {
         if (state.equals("standalone") && !isEnsemble) {
             signals.set(Signal.LEADS, 1);
             signals.set(Signal.HEARS_LEADER, 1);
-            signals.set("alone", 0);
         }
         return new Derivation(Scope.ALL, signals.build(), null, null);
     }
