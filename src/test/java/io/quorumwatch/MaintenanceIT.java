@@ -156,7 +156,7 @@ class MaintenanceIT {
         Eventually.passes(
                 "the report",
                 Waiting.LIMIT,
-                () -> assertThat(cli("status").out())
+                () -> assertThat(cli("status", "--components").out())
                         .contains(
                                 "agent/maintenance  maintenance windows cannot be stored",
                                 "maintenance.jsonl.damaged-"));
