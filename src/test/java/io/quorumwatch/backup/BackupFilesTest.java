@@ -1,7 +1,6 @@
 package io.quorumwatch.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,7 +9,10 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,22 +184,48 @@ class BackupFilesTest {
         assertThat(problem("*")).isNull();
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"02/*.db", "*/kv.db", "02/kv.db"})
-    void anUnreadableFolderIsReportedAsThatAndNotAsAMissingBackup(String pattern) throws IOException {
+    /** Checks each pattern in the arguments, in a process of its own. */
+    static final class Check {
+
+        private Check() {}
+
+        public static void main(String[] patterns) throws IOException {
+            for (String pattern : patterns) {
+                BackupFiles files = new BackupFiles(Path.of(pattern), Duration.ofHours(26), null);
+                FakeContext context = new FakeContext(NOW);
+                System.out.println("overdue " + files.holds(context).result() + ", unreadable "
+                        + files.isUnreadable(context).result() + ": "
+                        + context.evidence().get("path"));
+            }
+        }
+    }
+
+    @Test
+    void anUnreadableFolderIsReportedAsThatAndNotAsAMissingBackup() throws Exception {
         write("01/kv.db", "data", 50);
         write("02/kv.db", "data", 1);
         Path folder = directory.resolve("02");
         Files.setLastModifiedTime(folder, FileTime.from(NOW));
         Files.setPosixFilePermissions(folder, Set.of());
         try {
-            assumeFalse(Files.isReadable(folder), "root can read everything");
-            BackupFiles files = new BackupFiles(directory.resolve(pattern), Duration.ofHours(26), null);
-            FakeContext context = new FakeContext(NOW);
+            // Root ignores permissions until it gives up its capabilities.
+            List<String> command = new ArrayList<>(
+                    Files.isReadable(folder)
+                            ? List.of("setpriv", "--inh-caps=-all", "--bounding-set=-all")
+                            : List.of());
+            command.addAll(List.of(
+                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-cp",
+                    System.getProperty("java.class.path"),
+                    Check.class.getName()));
+            Stream.of("02/*.db", "*/kv.db", "02/kv.db")
+                    .forEach(pattern -> command.add(directory.resolve(pattern).toString()));
+            Process check =
+                    new ProcessBuilder(command).redirectErrorStream(true).start();
 
-            assertThat(files.holds(context).result()).isNull();
-            assertThat(files.isUnreadable(context).result()).isTrue();
-            assertThat(context.evidence()).containsEntry("path", folder);
+            assertThat(check.inputReader().lines().filter(line -> !line.startsWith("Picked up ")))
+                    .hasSize(3)
+                    .containsOnly("overdue null, unreadable true: " + folder);
         } finally {
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
         }
