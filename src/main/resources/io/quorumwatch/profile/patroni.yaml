@@ -94,6 +94,10 @@ signals:
   standby-leader: [{request: status, field: /role, equals: standby_leader}]
   loop-stuck: [{request: liveness, equals: 503}]
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
+  # /config fails without the DCS, which is when the setting matters.
+  may-use-failsafe:
+    - {request: config, query: "!contains(['false', 'False', 'FALSE', 'off', 'Off', 'OFF', 'no', 'No', 'NO', '0'], to_string(failsafe_mode || 'off'))"}
+    - {request: status, query: "`1`"}
   locked: [{request: status, field: /cluster_unlocked, equals: false, missing: 1}]
   dcs-last-seen: [{request: status, field: /dcs_last_seen}]
   # A primary keeps running without the lock while the cluster is paused or in failsafe mode.
@@ -149,7 +153,8 @@ restart-advice:
     confirmations-needed: synchronous_mode_strict in /config
     can-confirm: the tags nosync and sync_priority
   # A new primary must write the leader key, and a new synchronous standby is chosen only after the sync key was written.
-  needs-dcs: [leads, synchronous]
+  # In failsafe mode, a primary without the DCS demotes itself when any replica stops.
+  needs-dcs: [leads, synchronous, may-use-failsafe]
   refuse:
     - signal: paused-primary
       message: >-

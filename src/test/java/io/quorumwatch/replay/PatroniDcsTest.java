@@ -68,6 +68,19 @@ class PatroniDcsTest {
                 .isTrue();
     }
 
+    @Test
+    void noReplicaMayRestartWithoutTheDcsUnlessFailsafeModeIsKnownToBeOff() throws InvalidConfigException {
+        DcsHealth down = health("store", HealthStatus.NOT_READY);
+
+        for (JsonResponse config :
+                List.of(json("'failsafe_mode': true"), JsonResponse.of(502, ByteBuffer.allocate(0)))) {
+            RestartAdvice advice =
+                    RestartAdvice.of(watch("dcs: store", config).snapshot(), "c", NOW, Instant.MIN, down);
+            assertThat(advice.safe()).isFalse();
+            assertThat(advice.message()).startsWith("The DCS store is not known to serve");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"READY", "AFFECTED"})
     void aServingDcsIsNoObstacle(HealthStatus status) throws InvalidConfigException {
@@ -173,6 +186,10 @@ class PatroniDcsTest {
     }
 
     private static VirtualWatch watch(String parameters) throws InvalidConfigException {
+        return watch(parameters, json("'synchronous_mode': true"));
+    }
+
+    private static VirtualWatch watch(String parameters, JsonResponse config) throws InvalidConfigException {
         VirtualWatch watch = new VirtualWatch(cluster(parameters), START, any -> FamilyFilter.NONE);
         for (int second = 1; second <= 5; second++) {
             Instant at = START.plusSeconds(second);
@@ -181,7 +198,7 @@ class PatroniDcsTest {
                         "status",
                                 json("'state': 'running', 'timeline': 1, 'dcs_last_seen': 1, 'patroni': {'name': '"
                                         + node + "'}, " + NODES.get(node)),
-                        "config", json("'synchronous_mode': true"),
+                        "config", config,
                         "liveness", json(""));
                 watch.look(RecordedLooks.of(1, at, at, node, null, 200, "", false, null, responses));
             }
