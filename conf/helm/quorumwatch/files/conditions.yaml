@@ -19,9 +19,9 @@ etcd: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, member-unstable, message-invalid, cross-safety-violated, message-undeclared,
   message-unverified, messages-unread, finality-violated, chain-stalled, watcher-blind,
-  cluster-not-ready, node-catching-up, node-forked, node-behind, endpoint-inconsistent,
-  safe-message-unverified, nodes-disagree, blocks-unchecked, transactions-missing,
-  safe-head-stale, finalized-head-stale, rpc-rate-limited, checkpoint-failing]
+  cluster-not-ready, chain-unreachable, node-catching-up, node-forked, node-behind,
+  endpoint-inconsistent, safe-message-unverified, nodes-disagree, blocks-unchecked,
+  transactions-missing, safe-head-stale, finalized-head-stale, rpc-rate-limited, checkpoint-failing]
 mosaik: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-fruitless,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten,
   history-diverging, member-lagging, catch-up-stuck, commit-frozen, no-serving-member,

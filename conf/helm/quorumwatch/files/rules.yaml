@@ -226,6 +226,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: The watched nodes of {{ $labels.watched }} cannot serve the chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The main node is down or not ready. If no main node is watched, this applies to every external node. GET /api/v1/clusters/{{ $labels.watched }}/components shows which components are not ready. A node that is missing there is unreachable. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchChainUnreachable
+        expr: quorumwatch:condition_firing:alerting{condition="chain-unreachable"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: neither the node nor any other node of its chain responds{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The chain has several nodes, and all are unreachable. It may still run, but its messages are not being checked. Check the process and the log of each node of that chain, and the agent's network path to the node's host. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCheckpointFailing
         expr: quorumwatch:condition_firing:alerting{condition="checkpoint-failing"}
         labels:

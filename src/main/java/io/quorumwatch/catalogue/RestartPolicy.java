@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param settings the name of the setting behind each signal that an approval must not do without
  * @param needsDcs signals of which any above 0 means that another member can take over only through the cluster's DCS
  * @param readsWithoutLeader null if members answer none
+ * @param shard the signal whose value members must share to stand in for each other; empty if their roles decide
  */
 public record RestartPolicy(
         Set<String> ignored,
@@ -27,7 +28,8 @@ public record RestartPolicy(
         List<Warning> warnings,
         Map<Signal, String> settings,
         Set<String> needsDcs,
-        @Nullable Reads readsWithoutLeader) {
+        @Nullable Reads readsWithoutLeader,
+        String shard) {
 
     private static final List<Signal> SETTINGS =
             List.of(Signal.CAN_LEAD, Signal.CONFIRMATIONS_NEEDED, Signal.CAN_CONFIRM, Signal.FOLLOWERS);
@@ -40,7 +42,7 @@ public record RestartPolicy(
             List<Warning> warnings,
             Map<Signal, String> settings,
             Set<String> needsDcs) {
-        this(ignored, refusals, repairs, warnings, settings, needsDcs, null);
+        this(ignored, refusals, repairs, warnings, settings, needsDcs, null, "");
     }
 
     /** A policy without a DCS. */
@@ -200,9 +202,12 @@ public record RestartPolicy(
         List<Warning> warnings = new ArrayList<>();
         Map<Signal, String> settings = new EnumMap<>(Signal.class);
         Reads reads = null;
+        String shard = "";
         for (ProfileNode file : catalogue.runbook()) {
             ProfileNode section = file.get("restart-advice");
-            section.allowOnly("ignore", "refuse", "repair", "warn", "settings", "needs-dcs", "reads-without-leader");
+            section.allowOnly(
+                    "ignore", "refuse", "repair", "warn", "settings", "needs-dcs", "reads-without-leader", "shard");
+            shard = section.has("shard") ? signal(section.get("shard"), catalogue) : shard;
             if (section.has("reads-without-leader")) {
                 reads = reads(section.get("reads-without-leader"), catalogue);
             }
@@ -239,7 +244,8 @@ public record RestartPolicy(
                 List.copyOf(warnings),
                 Map.copyOf(settings),
                 Set.copyOf(needsDcs),
-                reads);
+                reads,
+                shard);
     }
 
     private static Reads reads(ProfileNode node, Catalogue catalogue) {

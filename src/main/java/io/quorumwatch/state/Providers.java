@@ -22,11 +22,14 @@ public record Providers(ClusterState state, Instant now) {
 
     /** Those that serve, and whose latest scrape showed no symptom. */
     public List<ObservedMember> serving() {
-        return all().stream()
-                .filter(member ->
-                        member.up() && state.serving(member.name(), now).serves())
-                .filter(member -> state.servingHistory(member.name()).isSound())
-                .toList();
+        return all().stream().filter(this::serves).toList();
+    }
+
+    /** Whether the member serves, and its latest scrape showed no symptom. */
+    public boolean serves(ObservedMember member) {
+        return member.up()
+                && state.serving(member.name(), now).serves()
+                && state.servingHistory(member.name()).isSound();
     }
 
     /** Whether service stops without this member, however healthy the others are. */

@@ -17,6 +17,8 @@ parameters:
   # Unchecked ranges reported up to this Unix time stop alerting.
   acknowledged-until: {type: number}
 deriver: {name: interop}
+java-rules: [io.quorumwatch.profile.interop.ChainReachRules]
+restart-advice: {shard: chain-id}
 charts:
   messages-open: {title: Unsettled messages, signal: messages-open}
   messages-invalid: {title: Invalid messages, signal: messages-invalid}
@@ -30,7 +32,7 @@ questions:
     figures: ["{members-serving} working"]
   chains:
     ask: Does every chain advance?
-    conditions: [chain-stalled, safe-head-stale, node-forked]
+    conditions: [chain-stalled, chain-unreachable, safe-head-stale, node-forked]
     also: [finalized-head-stale, finality-violated, node-catching-up]
   scan:
     ask: Is every block checked?
@@ -117,6 +119,18 @@ rules:
     summary: "{member} has no new blocks"
     description: "No node of its chain has a block from the last {head-age-seconds} seconds. The sequencer has stopped, or the nodes are not syncing."
     blind-spot: "While its nodes catch up, they do not show whether the chain has new blocks. Add another node of that chain."
+  chain-unreachable:
+    concern: member
+    needs: [chain-id]
+    for: {page: 30s, clear-after: 5s}
+    availability: unknown
+    worsened-by-restart: none
+    blind-spot: none
+    summary: "neither {member} nor any other node of its chain responds"
+    description: "The chain has several nodes, and all are unreachable. It may still run, but its messages are not being checked."
+    explains: [messages-unread]
+    remedy: "Check the process and the log of each node of that chain, and the agent's network path to {host}."
+    action: {inspect: [process, log, network]}
   node-catching-up:
     concern: member
     value: catch-up-blocks

@@ -134,19 +134,15 @@ final class RestartCheck {
 
     /** Where any one member is enough, another one must be proven to serve, unless this one fails anyway or has no peer to wait for. */
     private Optional<RestartAdvice> checkLastServing(Instant notBefore) {
-        if (!state.plan().serviceNeeds().anyMember()
-                || !providers.all().contains(target)
-                || providers.isIndispensable(target)
-                || state.serving(target.name(), now).fails()) {
+        StandIns standIns = new StandIns(state, target, now);
+        if (standIns.all().isEmpty() || state.serving(target.name(), now).fails()) {
             return Optional.empty();
         }
-        List<ObservedMember> others = providers.serving().stream()
-                .filter(member -> !member.equals(target))
-                .toList();
+        List<ObservedMember> others = standIns.serving();
         if (others.stream().anyMatch(member -> !isStale(member, notBefore))) {
             return Optional.empty();
         }
-        return refuse(Reason.NOT_LOOKED_YET, names(providers.all(), member -> member.latest() == null))
+        return refuse(Reason.NOT_LOOKED_YET, names(state.members(), member -> member.latest() == null))
                 .or(() -> refuse(Reason.STALE, names(others, member -> true)))
                 .or(() -> refuse(Reason.LAST_SERVING, target.up() ? List.of(target.name()) : List.of()));
     }
@@ -268,8 +264,8 @@ final class RestartCheck {
                 .map(doubt -> advice(
                         Reason.PROFILE_CONSTRAINT,
                         List.of(target.name()),
-                        "The DCS " + dcs + " is not known to serve (" + doubt + "), and nothing can take over from "
-                                + target.name() + " without it. Run `quorumwatch explain " + dcs + "`."));
+                        "The DCS " + dcs + " is not known to serve (" + doubt + "), and without it, stopping "
+                                + target.name() + " can stop writes. Run `quorumwatch explain " + dcs + "`."));
     }
 
     private Optional<RestartAdvice> checkSuccession() {
@@ -419,10 +415,7 @@ final class RestartCheck {
 
     private RestartAdvice advice(Reason reason, List<String> blocking, String explanation) {
         boolean stopsProcess = reason.isSafe() && mayRun();
-        boolean statesCost = RefusalEnd.lastsWithFault(reason)
-                && target.up()
-                && state.service(now).fails()
-                && !needsRestart();
+        String inOutage = RefusalEnd.lastsWithFault(reason) ? adviceInOutage() : "";
         RestartWarnings warnings = new RestartWarnings(state, target, repairs, conditions, now);
         return new RestartAdvice(
                 reason.isSafe(),
@@ -433,10 +426,20 @@ final class RestartCheck {
                 tolerance(),
                 leaders().contains(target.name()),
                 blocking,
-                statesCost ? explanation + " " + cost.describe() : explanation,
+                (explanation + " " + inOutage).strip(),
                 stopsProcess ? warnings.all() : List.of(),
                 stopsProcess && warnings.causesOutage(),
                 RefusalEnd.nextStep(reason, causes));
+    }
+
+    /** Such a refusal lasts as long as the outage, so a person who knows more than the agent must be able to decide. */
+    private String adviceInOutage() {
+        if (target.up()) {
+            return state.service(now).fails() && !needsRestart() ? cost.describe() : "";
+        }
+        boolean mayHang =
+                target.connectivity().isSilent() && recommendation.causes().isEmpty();
+        return mayHang && !state.service(now).serves() ? text.unprovenHang() : "";
     }
 
     private boolean mayRun() {

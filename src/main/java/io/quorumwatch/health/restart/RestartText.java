@@ -104,6 +104,11 @@ final class RestartText {
                 + ", so service stops while it restarts. Plan for that interruption first, and restart it without approval.";
     }
 
+    String unprovenHang() {
+        return "The agent cannot tell whether " + target.name()
+                + " hangs or is only out of its reach. If you find it hung, keep its data and restart it without approval.";
+    }
+
     String hidden() {
         return target.name() + " refuses the agent's connections, but its peers reach it. "
                 + explain(Reason.TOLERATED, List.of());

@@ -87,6 +87,22 @@ class LostMemberTest {
     }
 
     @Test
+    void theRefusalOfAMemberThatMayHangSaysWhatAPersonCanDo() {
+        watch("consul");
+        for (int second = 0; second < 60; second++) {
+            now = now.plusSeconds(1);
+            state = state.with(LEADERLESS
+                            .apply(1, Committee.look(3, 1, now).with(Signal.IN_GROUP, 1))
+                            .reading())
+                    .with(Reading.of("server-2").at(now).failed(ScrapeFailure.TIMEOUT))
+                    .with(Reading.of("server-3").at(now).failed(ScrapeFailure.TIMEOUT));
+        }
+
+        assertThat(advice("server-2").safe()).isFalse();
+        assertThat(advice("server-2").message()).contains("If you find it hung");
+    }
+
+    @Test
     void aUsersRepairOfAMisconfiguredMemberNeedsEveryVoterToRespond() {
         watch(
                 CustomProfiles.cluster(
