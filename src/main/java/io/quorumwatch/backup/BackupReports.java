@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.custom.WatcherContext;
 import io.quorumwatch.disk.FormatVersion;
-import io.quorumwatch.time.Instants;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -29,15 +28,23 @@ final class BackupReports {
      * The time from which the next report is due.
      *
      * @param reported false until the first report; the time is then when reports were first expected
+     * @param lost whether earlier reports may have been lost, so that the backup may be overdue already
      */
-    private record Entry(Instant at, boolean reported) {
+    private record Entry(Instant at, boolean reported, boolean lost) {
+
+        Entry(Instant at, boolean reported) {
+            this(at, reported, false);
+        }
 
         /** The later report, or without one the longer wait. */
         Entry merge(Entry other) {
             if (reported != other.reported) {
                 return reported ? this : other;
             }
-            return new Entry(reported ? Instants.later(at, other.at) : Instants.earlier(at, other.at), reported);
+            if (at.equals(other.at)) {
+                return lost ? this : other;
+            }
+            return at.isAfter(other.at) == reported ? this : other;
         }
     }
 
@@ -56,6 +63,17 @@ final class BackupReports {
         return clusters.replace(cluster, new Entry(now, true)) != null;
     }
 
+    /** Records that the stored reports could not be read. */
+    synchronized void markLost() {
+        clusters.replaceAll((name, entry) -> new Entry(entry.at(), entry.reported(), !entry.reported()));
+    }
+
+    /** Whether the cluster's last report was lost, and none has arrived since. */
+    synchronized boolean isLost(String cluster) {
+        Entry entry = clusters.get(cluster);
+        return entry != null && entry.lost();
+    }
+
     synchronized boolean isEmpty() {
         return clusters.isEmpty();
     }
@@ -68,7 +86,7 @@ final class BackupReports {
         }
         if (!BackupWatchers.isPlausible(entry.at(), cluster.now())) {
             // The clock was set back. Waiting for it to catch up would hide missed backups.
-            entry = new Entry(cluster.now(), false);
+            entry = new Entry(cluster.now(), false, entry.lost());
             clusters.put(cluster.name(), entry);
         }
         Instant at = entry.at().truncatedTo(ChronoUnit.SECONDS);
@@ -82,8 +100,13 @@ final class BackupReports {
     synchronized byte[] toJson() {
         ObjectNode json = MAPPER.createObjectNode().put(FormatVersion.FIELD, VERSION);
         ObjectNode entries = json.putObject("clusters");
-        clusters.forEach((name, entry) ->
-                entries.putObject(name).put("at", entry.at().toString()).put("reported", entry.reported()));
+        clusters.forEach((name, entry) -> {
+            ObjectNode stored =
+                    entries.putObject(name).put("at", entry.at().toString()).put("reported", entry.reported());
+            if (entry.lost()) {
+                stored.put("lost", true);
+            }
+        });
         return json.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -118,7 +141,8 @@ final class BackupReports {
         try {
             return new Entry(
                     Instant.parse(json.required("at").asText()),
-                    json.required("reported").asBoolean());
+                    json.required("reported").asBoolean(),
+                    json.path("lost").asBoolean());
         } catch (DateTimeParseException malformed) {
             throw new IllegalArgumentException("not a time", malformed);
         }

@@ -1,6 +1,7 @@
 package io.quorumwatch.backup;
 
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
@@ -38,9 +39,9 @@ public final class BackupTracker extends VerticleBase {
     private final AgentClock clock;
 
     /** The transport is null for a single agent. */
-    public BackupTracker(AgentConfig config, @Nullable FleetTransport fleet, AgentClock clock) {
-        Path directory = config.agent().journalDirectory();
-        store = directory == null ? null : new ReportStore(directory);
+    public BackupTracker(
+            AgentConfig config, @Nullable StateDirectory directory, @Nullable FleetTransport fleet, AgentClock clock) {
+        store = directory == null ? null : new ReportStore(directory, reports, clock::wall);
         this.fleet = fleet;
         this.clock = clock;
         var unused = reports.expect(reporting(config), clock.wall());
@@ -104,11 +105,9 @@ public final class BackupTracker extends VerticleBase {
         if (file == null) {
             return Future.succeededFuture();
         }
-        return context.<Void>executeBlocking(() -> {
-                    file.sync(reports, clock.wall());
-                    return null;
-                })
-                .onFailure(failure ->
-                        logger.atWarn().addKeyValue("error", failure.toString()).log("backup_reports_not_stored"));
+        return context.executeBlocking(() -> {
+            file.sync();
+            return null;
+        });
     }
 }

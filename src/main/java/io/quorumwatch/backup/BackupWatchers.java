@@ -86,7 +86,12 @@ public final class BackupWatchers {
 
     private void register(String name, Backup backup) {
         if (backup.files() == null) {
-            Watcher reports = cluster -> answer(tracker.reports().problem(cluster, backup.maxAge()), cluster);
+            Watcher reports = cluster -> {
+                String problem = tracker.reports().problem(cluster, backup.maxAge());
+                return problem == null && tracker.reports().isLost(name)
+                        ? Future.succeededFuture(null)
+                        : answer(problem, cluster);
+            };
             registry.add(Registration.onWorker(name, overdue(backup), reports));
         } else {
             BackupFiles files = new BackupFiles(backup.files(), backup.maxAge(), backup.minBytes());

@@ -1,50 +1,47 @@
 package io.quorumwatch.backup;
 
-import io.quorumwatch.disk.DurableFiles;
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.disk.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /** Keeps {@link BackupReports} in the journal directory. Blocks. */
 final class ReportStore {
 
-    private static final Logger logger = LoggerFactory.getLogger(ReportStore.class);
-
-    private final Path directory;
-    private final Path file;
+    private final BackupReports reports;
+    private final Supplier<Instant> clock;
+    private final StateFile<Boolean> file;
     private boolean restored;
 
-    ReportStore(Path journalDirectory) {
-        directory = journalDirectory.resolve("backups");
-        file = directory.resolve("reports.json");
+    ReportStore(StateDirectory directory, BackupReports reports, Supplier<Instant> clock) {
+        this.reports = reports;
+        this.clock = clock;
+        file = directory.file("backups/reports.json", this::merge);
     }
 
-    /** Writes the reports, after it has added the stored ones on first use. A file that cannot be read is left unchanged. */
-    synchronized void sync(BackupReports reports, Instant now) throws IOException {
-        if (!restored && Files.exists(file)) {
-            restore(reports, now);
+    /** Saves the reports, after it has added the stored ones on first use. A failed write is retried. */
+    synchronized void sync() throws IOException {
+        if (!restored) {
+            restored = true;
+            restore();
         }
-        restored = true;
-        if (reports.isEmpty()) {
-            Files.deleteIfExists(file);
-            return;
-        }
-        Files.createDirectories(directory);
-        DurableFiles.replace(file, reports.toJson());
-        DurableFiles.syncDirectory(directory);
+        file.save(() -> reports.isEmpty() ? null : reports.toJson());
     }
 
-    private void restore(BackupReports reports, Instant now) throws IOException {
+    private void restore() {
         try {
-            var unused = reports.merge(Files.readAllBytes(file), file, now);
-        } catch (IllegalArgumentException damaged) {
-            Path aside =
-                    Files.move(file, file.resolveSibling("reports.json.damaged"), StandardCopyOption.REPLACE_EXISTING);
-            logger.atWarn().addKeyValue("moved_to", aside.toString()).log("backup_reports_damaged");
+            if (file.read().isPresent() || !Files.exists(file.path())) {
+                return;
+            }
+        } catch (IOException unreadable) {
+            // The save reads again, and reports the failure.
         }
+        reports.markLost();
+    }
+
+    private boolean merge(byte[] content) throws IOException {
+        return reports.merge(content, file.path(), clock.get());
     }
 }

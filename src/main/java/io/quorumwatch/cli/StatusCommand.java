@@ -281,6 +281,7 @@ final class StatusCommand implements Callable<Integer> {
             case "members-not-found" -> "member discovery is failing";
             case "log-lost" -> "a member's log cannot be read";
             case "maintenance-storage-failed" -> "maintenance windows cannot be stored";
+            case "state-damaged" -> "a state file was damaged";
             case "internal-error" -> "a rule, diagnosis or message has an internal error";
             case "joining" -> "the agent is joining its fleet";
             case "cut-off" -> "an agent cannot reach members that another one can";

@@ -11,13 +11,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Says that one agent alone writes certain files of a directory, until it closes this or ends, however it ends. */
-public final class DirectoryLock implements AutoCloseable {
+final class DirectoryLock implements AutoCloseable {
 
     /**
      * What this process has. POSIX takes all of a process's locks on a file away when the process closes that file anywhere, so whoever is
      * refused here must not even have opened it.
      */
     private static final Set<Path> HELD = ConcurrentHashMap.newKeySet();
+
+    /** Another agent holds the lock. */
+    static final class InUseException extends IOException {
+
+        private static final long serialVersionUID = 1L;
+
+        InUseException(Path directory) {
+            super("another agent has locked " + directory);
+        }
+    }
 
     private final Path file;
     private final FileChannel channel;
@@ -33,7 +43,7 @@ public final class DirectoryLock implements AutoCloseable {
      * @param name the lock's own file; whoever writes other files takes another
      * @throws IOException also while another agent has it, in this process or in another
      */
-    public static DirectoryLock take(Path directory, String name) throws IOException {
+    static DirectoryLock take(Path directory, String name) throws IOException {
         Files.createDirectories(directory);
         Path file = directory.toRealPath().resolve(name);
         FileChannel channel = null;
@@ -47,14 +57,22 @@ public final class DirectoryLock implements AutoCloseable {
             }
         }
         if (channel == null) {
-            throw new IOException("another agent has locked " + directory);
+            throw new InUseException(directory);
         }
         return new DirectoryLock(file, channel);
     }
 
     /** Null when somebody else has it. */
     private static @Nullable FileChannel lock(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        FileChannel channel;
+        try {
+            channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        } catch (IOException unwritable) {
+            if (isLocked(file)) {
+                return null;
+            }
+            throw unwritable;
+        }
         boolean taken = false;
         try {
             taken = channel.tryLock() != null;
@@ -66,6 +84,17 @@ public final class DirectoryLock implements AutoCloseable {
             }
         }
         return taken ? channel : null;
+    }
+
+    /** A shared lock needs no write access, so it also finds an agent that runs as another user. */
+    private static boolean isLocked(Path file) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            return channel.tryLock(0, Long.MAX_VALUE, true) == null;
+        } catch (OverlappingFileLockException byThisProcess) {
+            return true;
+        } catch (IOException missing) {
+            return false;
+        }
     }
 
     /** Lets others write. */

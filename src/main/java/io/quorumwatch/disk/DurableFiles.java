@@ -1,6 +1,7 @@
 package io.quorumwatch.disk;
 
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +21,30 @@ public final class DurableFiles {
         }
     }
 
+    /** Appends to an existing file and syncs it to disk. */
+    public static void append(Path file, byte[] content) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.APPEND)) {
+            Channels.newOutputStream(channel).write(content);
+            channel.force(true);
+        }
+    }
+
     /** Replaces a file atomically. The directory is not synced, so a power loss can undo the replacement. */
     public static void replace(Path file, byte[] content) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
         write(next, content);
         Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Copies a file. The copy appears whole or not at all. */
+    static void copy(Path file, Path copy) throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        try (FileChannel channel = FileChannel.open(
+                next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+            Files.copy(file, Channels.newOutputStream(channel));
+            channel.force(true);
+        }
+        Files.move(next, copy, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Makes a replacement survive a power loss, where the file system allows it. */

@@ -5,6 +5,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.quorumwatch.state.ClusterState;
@@ -72,7 +73,7 @@ public final class MaintenanceManager extends VerticleBase {
      * @param listener applies the schedule; a change succeeds only after it has
      */
     public MaintenanceManager(
-            @Nullable Path directory,
+            @Nullable StateDirectory directory,
             @Nullable FleetTransport transport,
             Function<String, @Nullable ClusterState> states,
             Function<MaintenanceSchedule, Future<Void>> listener,

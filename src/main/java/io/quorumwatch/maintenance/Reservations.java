@@ -1,6 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
 import io.quorumwatch.health.restart.Reservation;
@@ -13,7 +14,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +67,7 @@ public final class Reservations {
     private @Nullable WindowReplicator replicator;
 
     Reservations(
-            @Nullable Path directory,
+            @Nullable StateDirectory directory,
             @Nullable FleetTransport transport,
             Function<String, @Nullable ClusterState> states,
             Updates updates,

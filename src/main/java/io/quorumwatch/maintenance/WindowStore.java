@@ -1,10 +1,10 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +23,7 @@ final class WindowStore {
     private volatile List<String> problems = List.of();
 
     /** The name is that of the file, without its extension. */
-    WindowStore(@Nullable Path directory, String name) {
+    WindowStore(@Nullable StateDirectory directory, String name) {
         this.name = name;
         file = directory == null ? null : new WindowFile(directory, name);
     }

@@ -14,6 +14,11 @@ public interface AgentHealth {
     @Nullable
     String journalError();
 
+    /** Names the state files that were found damaged; null if there are none. */
+    default @Nullable String damagedState() {
+        return null;
+    }
+
     /** Describes the members that are not monitored because of {@code agent.max-members}; null if there are none. */
     default @Nullable String membersBeyondLimit() {
         return null;

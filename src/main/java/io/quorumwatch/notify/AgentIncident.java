@@ -31,6 +31,7 @@ final class AgentIncident {
 
     private static final String AGENT_OVERLOADED = "agent-overloaded";
     private static final String INTERNAL_ERROR = "internal-error";
+    private static final String STATE_DAMAGED = "state-damaged";
     private static final String REMOVAL_STALLED = "removal-stalled";
 
     /** Longer than a restart of an agent takes. */
@@ -46,6 +47,8 @@ final class AgentIncident {
             "Free disk space or fix the permissions of agent.journal-directory before you restart the agent.",
             Condition.MEMBER_LIMIT_EXCEEDED.key(),
             "Raise agent.max-members and reload the agent, or move clusters to another agent. Until then, faults of those members go unnoticed.",
+            STATE_DAMAGED,
+            "Check the agent's disk and what the file held, such as windows or acknowledgements. Then delete the `.damaged-` copy to clear this warning.",
             INTERNAL_ERROR,
             "Search the agent's log for `internal_error`, which has the stack trace if something threw. Fix your own class, or report the bug.",
             AGENT_OVERLOADED,
@@ -80,6 +83,12 @@ final class AgentIncident {
     void journal(@Nullable String error, Instant now) {
         if (error != null) {
             fails(Condition.JOURNAL_UNWRITABLE.key(), agent, Severity.WARNING, error, now);
+        }
+    }
+
+    void damagedState(@Nullable String files, Instant now) {
+        if (files != null) {
+            fails(STATE_DAMAGED, agent, Severity.WARNING, files, now);
         }
     }
 
@@ -183,6 +192,7 @@ final class AgentIncident {
                 "the agent has an internal error in " + subject + ", which "
                         + failure.error().replace(subject + " ", "");
             case AGENT_OVERLOADED -> "the agent " + subject + " is short of CPU and skips scrapes";
+            case STATE_DAMAGED -> "the agent " + subject + " found a damaged state file";
             case REMOVAL_STALLED -> "the removal of the pod " + subject + " has stalled";
             default -> null;
         };

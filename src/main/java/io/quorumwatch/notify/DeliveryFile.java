@@ -8,27 +8,20 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.json.BusModule;
 import io.quorumwatch.config.AlertLabels;
-import io.quorumwatch.disk.DirectoryLock;
 import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
-import java.io.BufferedOutputStream;
-import java.io.BufferedReader;
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.disk.StateFile;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The file {@code deliveries.jsonl}: a version line, then one line per changed or removed alert, of which the last counts. It is rewritten
@@ -53,58 +46,48 @@ final class DeliveryFile {
             .addModule(BusModule.create())
             .build();
 
-    private final Path directory;
-    private final Path file;
+    private final StateDirectory directory;
+    private final StateFile<DeliveryStore.Content> file;
+    private final Path marker;
     private final Map<List<String>, StoredAlert> alerts = new LinkedHashMap<>();
-    private @Nullable DirectoryLock lock;
     private int lines;
     private boolean appendable;
 
-    DeliveryFile(Path directory) {
+    DeliveryFile(StateDirectory directory) {
         this.directory = directory;
-        file = directory.resolve(NAME);
+        file = directory.file(NAME, this::parse);
+        marker = directory.path().resolve(MARKER);
     }
 
-    /** Locks and reads the file. One of a newer release is left unchanged, and every call fails. */
+    /** Reads the file, unless another agent is writing it. One of a newer release is left unchanged, and every call fails. */
     Optional<DeliveryStore.Content> open() throws IOException {
-        Optional<DeliveryStore.Content> content = acquire();
+        directory.requireNoOtherAgent();
+        Optional<DeliveryStore.Content> content = file.read();
         content.ifPresent(stored -> stored.alerts().forEach(alert -> alerts.put(alert.key(), alert)));
         return content;
     }
 
-    private Optional<DeliveryStore.Content> acquire() throws IOException {
-        DirectoryLock taken = DirectoryLock.take(directory, "deliveries.lock");
-        try {
-            Optional<DeliveryStore.Content> content = Files.exists(file) ? Optional.of(read()) : Optional.empty();
-            lock = taken;
-            return content;
-        } catch (IOException | RuntimeException e) {
-            taken.close();
-            throw e;
-        }
-    }
-
-    private DeliveryStore.Content read() throws IOException {
+    private DeliveryStore.Content parse(byte[] content) throws IOException {
         Map<List<String>, StoredAlert> found = new LinkedHashMap<>();
-        boolean incomplete = Files.notExists(directory.resolve(MARKER));
+        boolean gap = false;
         boolean damaged = false;
-        // This reader replaces malformed bytes, which then count as a damaged line.
-        try (BufferedReader reader =
-                new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
-            for (String line = reader.readLine(); line != null; line = reader.readLine()) {
-                // A crash can tear the last line, but nothing was sent on the strength of it.
-                incomplete |= damaged;
-                damaged = !apply(line, found);
-            }
+        // Malformed bytes are replaced, and then count as a damaged line.
+        for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
+            // A crash can tear the last line, but nothing was sent on the strength of it.
+            gap |= damaged;
+            damaged = !apply(line, found);
         }
-        return new DeliveryStore.Content(List.copyOf(found.values()), incomplete);
+        if (gap || damaged || content.length == 0 || content[content.length - 1] != '\n') {
+            file.markDamaged();
+        }
+        return new DeliveryStore.Content(List.copyOf(found.values()), gap || Files.notExists(marker));
     }
 
     private boolean apply(String text, Map<List<String>, StoredAlert> found) throws IOException {
         try {
             JsonNode json = MAPPER.readTree(text);
             if (json.has(FormatVersion.FIELD)) {
-                FormatVersion.require(json, VERSION, file);
+                FormatVersion.require(json, VERSION, file.path());
             } else if (json.has(REMOVED)) {
                 found.remove(List.of(MAPPER.treeToValue(json.get(REMOVED), String[].class)));
             } else {
@@ -126,13 +109,9 @@ final class DeliveryFile {
     /** Applies the changes and returns when they are durable. After a failure, the next call writes them too. */
     void write(Map<List<String>, Optional<StoredAlert>> changes) throws IOException {
         changes.forEach((key, alert) -> alerts.compute(key, (same, before) -> alert.orElse(null)));
-        if (lock == null) {
-            // What is found only now comes too late to be restored, but must not be overwritten if it has a newer
-            // format.
-            var unused = acquire();
-        }
+        directory.lock();
         try {
-            if (appendable && lines < MIN_LINES_TO_COMPACT + 2 * alerts.size() && Files.exists(file)) {
+            if (appendable && lines < MIN_LINES_TO_COMPACT + 2 * alerts.size() && Files.exists(file.path())) {
                 append(changes);
             } else {
                 rewrite();
@@ -140,7 +119,7 @@ final class DeliveryFile {
         } catch (IOException e) {
             appendable = false;
             try {
-                Files.deleteIfExists(directory.resolve(MARKER));
+                Files.deleteIfExists(marker);
             } catch (IOException readOnly) {
                 e.addSuppressed(readOnly);
             }
@@ -149,44 +128,31 @@ final class DeliveryFile {
     }
 
     private void append(Map<List<String>, Optional<StoredAlert>> changes) throws IOException {
-        writeLines(
-                file,
-                changes.entrySet().stream()
+        DurableFiles.append(
+                file.path(),
+                encode(changes.entrySet().stream()
                         .map(each ->
                                 each.getValue().isPresent() ? each.getValue().get() : Map.of(REMOVED, each.getKey()))
-                        .toList(),
-                StandardOpenOption.APPEND);
+                        .toList()));
         lines += changes.size();
     }
 
     private void rewrite() throws IOException {
-        Files.createDirectories(directory);
-        Path next = directory.resolve(NAME + ".new");
         List<Object> records = new ArrayList<>(List.of(Map.of(FormatVersion.FIELD, VERSION)));
         records.addAll(alerts.values());
-        writeLines(next, records, StandardOpenOption.TRUNCATE_EXISTING);
-        Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-        DurableFiles.write(directory.resolve(MARKER), new byte[0]);
-        DurableFiles.syncDirectory(directory);
+        file.write(() -> encode(records));
+        DurableFiles.write(marker, new byte[0]);
+        DurableFiles.syncDirectory(directory.path());
         lines = records.size();
         appendable = true;
     }
 
-    private static void writeLines(Path path, List<?> records, StandardOpenOption mode) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.WRITE, mode)) {
-            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
-            for (Object each : records) {
-                out.write(MAPPER.writeValueAsBytes(each));
-                out.write('\n');
-            }
-            out.flush();
-            channel.force(true);
+    private static byte[] encode(List<?> records) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (Object each : records) {
+            out.write(MAPPER.writeValueAsBytes(each));
+            out.write('\n');
         }
-    }
-
-    void close() throws IOException {
-        if (lock != null) {
-            lock.close();
-        }
+        return out.toByteArray();
     }
 }

@@ -84,19 +84,11 @@ final class DeliveryLog implements DeliveryStore {
         return synced.future();
     }
 
-    /** Writes the remaining changes and releases the file. */
+    /** Writes the remaining changes. */
     Future<Void> close() {
         closed = true;
         next.cancel();
-        return batch.transform(written -> startBatch())
-                .transform(written -> vertx.executeBlocking(
-                        () -> {
-                            file.close();
-                            return null;
-                        },
-                        false))
-                .otherwiseEmpty()
-                .mapEmpty();
+        return batch.transform(written -> startBatch());
     }
 
     private void write() {

@@ -165,6 +165,7 @@ final class Dispatcher {
         absences.expire(now);
         receivers.check(agent, health, now);
         agent.journal(health.journalError(), now);
+        agent.damagedState(health.damagedState(), now);
         agent.memberLimit(health.membersBeyondLimit(), now);
         agent.internalErrors(health.barrier().errors(), now);
         agent.stalledRemovals(health.stalledRemovals(), now);
@@ -213,7 +214,7 @@ final class Dispatcher {
         }
         boolean own = cluster.equals(ClusterConfig.AGENT);
         boolean removed = !own && !plans.containsKey(cluster);
-        if (own ? watching.compareTo(AGENT_REEVALUATION) < 0 : !removed && !health.serves(cluster)) {
+        if (own ? watching.compareTo(AGENT_REEVALUATION) < 0 : !removed && !hasRecovered(cluster)) {
             return false;
         }
         Incident none = noIncident(cluster, now(), removed ? Resolution.REMOVED : Resolution.RECOVERED);
@@ -225,6 +226,11 @@ final class Dispatcher {
         return true;
     }
 
+    /** After damage to the state, a cluster that serves without an incident may only have lost it. */
+    private boolean hasRecovered(String cluster) {
+        return health.serves(cluster) && health.damagedState() == null;
+    }
+
     /** Sends the cluster's state to receivers that may have an unrecorded alert. Connected agents have their own records. */
     private boolean reconcileUnrecorded(String cluster) {
         WatchPlan plan = plans.get(cluster);
@@ -233,7 +239,8 @@ final class Dispatcher {
         }
         Change change = Objects.requireNonNullElseGet(
                 open.of(cluster), () -> new Change(cluster, noIncident(cluster, now(), Resolution.RECOVERED)));
-        if (!health.serves(cluster) && !change.incident().severity().pages()) {
+        boolean known = change.incident().resolved() ? hasRecovered(cluster) : health.serves(cluster);
+        if (!known && !change.incident().severity().pages()) {
             return false;
         }
         List<Channel> channels = Stream.concat(

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.time.AgentClock;
@@ -16,7 +17,6 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.MessageConsumer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -52,6 +52,7 @@ public final class Notifier extends VerticleBase {
     }
 
     private final AgentConfig config;
+    private final @Nullable StateDirectory directory;
     private final AgentHealth health;
     private final Listener listener;
     private final AgentClock clock;
@@ -65,8 +66,14 @@ public final class Notifier extends VerticleBase {
     private @Nullable MessageConsumer<Incident> incidents;
     private @Nullable PollLoop loop;
 
-    public Notifier(AgentConfig config, AgentHealth health, Listener listener, AgentClock clock) {
+    public Notifier(
+            AgentConfig config,
+            @Nullable StateDirectory directory,
+            AgentHealth health,
+            Listener listener,
+            AgentClock clock) {
         this.config = config;
+        this.directory = directory;
         this.health = health;
         this.listener = listener;
         this.clock = clock;
@@ -91,7 +98,6 @@ public final class Notifier extends VerticleBase {
     public Future<?> start() {
         BusCodec.registerAll(vertx.eventBus());
         Timers timers = Timers.of(vertx);
-        Path directory = config.agent().journalDirectory();
         log = directory == null
                 ? null
                 : new DeliveryLog(new DeliveryFile(directory), vertx, timers, clock, listener::storeFailing);

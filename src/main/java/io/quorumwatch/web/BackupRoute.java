@@ -40,6 +40,6 @@ public final class BackupRoute implements RouteSet {
                 .otherwise(failure -> Answer.refusal(
                         503,
                         "the report counts, but would not survive a restart",
-                        "see backup_reports_not_stored in the agent's log"));
+                        "see state_file_not_saved in the agent's log"));
     }
 }

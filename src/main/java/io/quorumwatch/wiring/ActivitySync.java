@@ -1,6 +1,7 @@
 package io.quorumwatch.wiring;
 
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.incident.activity.ActivityFile;
 import io.quorumwatch.incident.activity.ActivitySnapshot;
@@ -39,18 +40,16 @@ final class ActivitySync extends VerticleBase {
     private final @Nullable FleetTransport fleet;
     private final AgentClock clock;
     private Future<Void> writing = Future.succeededFuture();
-    private long storedRevision;
-    private boolean failing;
 
     ActivitySync(
             IncidentActivity activity,
-            @Nullable Path journalDirectory,
+            @Nullable StateDirectory directory,
             @Nullable FleetTransport fleet,
             AgentClock clock) {
         this.activity = activity;
         this.fleet = fleet;
         this.clock = clock;
-        file = journalDirectory == null ? null : new ActivityFile(journalDirectory);
+        file = directory == null ? null : new ActivityFile(directory, activity);
     }
 
     @Override
@@ -74,13 +73,16 @@ final class ActivitySync extends VerticleBase {
                 ? Future.failedFuture("the agent is starting")
                 : OnContext.run(context, () -> {
                     share(clock.wall().minus(REPEAT_FOR));
-                    return persist();
+                    return persist()
+                            .onFailure(failure -> logger.atWarn()
+                                    .addKeyValue("error", DiskTrouble.of(failure))
+                                    .log("incident_activity_not_stored"));
                 });
     }
 
     private void tick() {
         share(clock.wall().minus(REPEAT_FOR));
-        if (writing.isComplete() && activity.revision() != storedRevision) {
+        if (writing.isComplete()) {
             writing = persist();
         }
     }
@@ -116,20 +118,9 @@ final class ActivitySync extends VerticleBase {
         if (store == null) {
             return Future.succeededFuture();
         }
-        long revision = activity.revision();
-        return context.<Void>executeBlocking(() -> {
-                    store.sync(activity);
-                    return null;
-                })
-                .andThen(result -> {
-                    if (result.succeeded()) {
-                        storedRevision = revision;
-                    } else if (!failing) {
-                        logger.atWarn()
-                                .addKeyValue("error", DiskTrouble.of(result.cause()))
-                                .log("incident_activity_not_stored");
-                    }
-                    failing = result.failed();
-                });
+        return context.executeBlocking(() -> {
+            store.sync();
+            return null;
+        });
     }
 }

@@ -13,6 +13,7 @@ import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.custom.RegisteredRules;
 import io.quorumwatch.custom.WatcherRegistry;
 import io.quorumwatch.custom.WatcherScheduler;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.FleetTransports;
@@ -43,6 +44,7 @@ import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -73,6 +75,7 @@ public final class AgentRuntime {
     private final Profiles profiles;
     private final Watchers watchers;
     private final WatcherRegistry registered;
+    private final StateKeeper stateKeeper;
     private final BackupTracker backupTracker;
     private final BackupWatchers backups;
     private final AtomicBoolean replanQueued = new AtomicBoolean();
@@ -135,7 +138,10 @@ public final class AgentRuntime {
         this.clock = clock;
         this.profiles = profiles;
         this.registered = registered;
-        backupTracker = new BackupTracker(config, transport, clock);
+        Path statePath = config.agent().journalDirectory();
+        StateDirectory state = statePath == null ? null : new StateDirectory(statePath);
+        stateKeeper = new StateKeeper(state, clock);
+        backupTracker = new BackupTracker(config, state, transport, clock);
         backups = new BackupWatchers(registered, backupTracker);
         configureWatchers(config);
         this.web = web;
@@ -143,7 +149,7 @@ public final class AgentRuntime {
         atStart = config.withClusters(List.of());
         WatchPlans plans = new WatchPlans(profiles, registered);
         watchers = new Watchers(clock);
-        outputs = new Outputs(config, plans, registry, watchers.self(), transport, clock);
+        outputs = new Outputs(config, state, plans, registry, watchers.self(), transport, clock);
         for (Deployable verticle : watchers.verticles()) {
             if (verticle instanceof ConcernWatcher watcher) {
                 watcher.useBarrier(outputs.barrier());
@@ -156,13 +162,8 @@ public final class AgentRuntime {
                 new DiscoveryResults(),
                 DiscoverySettings.usual(),
                 clock,
-                config.agent().journalDirectory());
-        sources = new Sources(
-                profiles,
-                config.agent().journalDirectory(),
-                () -> vertx().eventBus(),
-                discovery.observing(selfMonitor),
-                clock);
+                state);
+        sources = new Sources(profiles, state, () -> vertx().eventBus(), discovery.observing(selfMonitor), clock);
         outputs.metrics().include(new DetailCollector(sources.details()));
         active = new ActiveConfig(config, plans, outputs, watchers, sources, selfMonitor);
         fleet = transport == null
@@ -190,6 +191,7 @@ public final class AgentRuntime {
         registered.onChange(this::watchersChanged);
         started = parts.start(atStart.http().enabled() ? face : http.hosted())
                 .compose(done -> parts.startTogether(http.healthPort()))
+                .compose(done -> parts.start(stateKeeper))
                 .compose(done -> parts.start(backupTracker))
                 .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
                 .compose(done -> parts.startInOrder(outputs.verticles()))
@@ -199,6 +201,7 @@ public final class AgentRuntime {
                 .compose(active::expect)
                 .compose(done -> parts.startTogether(watchers.verticles()))
                 .compose(done -> parts.start(selfMonitor))
+                .compose(done -> stateKeeper.reportTo(outputs.selfReport()))
                 .compose(done -> parts.start(
                         new PauseWatch(clock, doubt -> vertx().eventBus().publish(Addresses.DOUBT, doubt))))
                 .compose(done -> parts.startInOrder(sources.verticles()))

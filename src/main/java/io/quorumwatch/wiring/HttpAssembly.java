@@ -59,7 +59,7 @@ final class HttpAssembly {
                 outputs.snapshot(),
                 outputs.clusterSnapshots(),
                 new ShownTimelines(outputs.clusterSnapshots(), fleet)::at,
-                config.agent().journalDirectory(),
+                outputs.stateDirectory(),
                 clock));
 
         LogIntake logs = sources::door;

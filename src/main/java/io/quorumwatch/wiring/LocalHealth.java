@@ -32,6 +32,11 @@ record LocalHealth(
     }
 
     @Override
+    public @Nullable String damagedState() {
+        return report.damagedState();
+    }
+
+    @Override
     public @Nullable String membersBeyondLimit() {
         return report.memberLimit().error();
     }

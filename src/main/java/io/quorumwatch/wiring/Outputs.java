@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.health.AgentIdentity;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -37,6 +38,7 @@ import org.jspecify.annotations.Nullable;
 /** The verticles behind the watchers: the health aggregator, incidents, the journal, notifications, maintenance, metrics and the log. */
 final class Outputs {
 
+    private final @Nullable StateDirectory stateDirectory;
     private final WatchPlans plans;
     private final AgentClock clock;
     private final ErrorBarrier barrier;
@@ -61,11 +63,13 @@ final class Outputs {
 
     Outputs(
             AgentConfig config,
+            @Nullable StateDirectory stateDirectory,
             WatchPlans plans,
             PrometheusMeterRegistry registry,
             SelfWatcher self,
             @Nullable FleetTransport transport,
             AgentClock clock) {
+        this.stateDirectory = stateDirectory;
         this.plans = plans;
         this.clock = clock;
         barrier = new ErrorBarrier(clock::nanos);
@@ -76,7 +80,7 @@ final class Outputs {
         metrics = new MetricsBinder(
                 new MetricsLedger(Version.TEXT, id, clock.wall(), clusterSnapshots), List.of(), registry, clock);
         selfReport = new SelfReport(health, self, metrics);
-        journal = new Journal(config.agent().journalDirectory(), id, selfReport, clock);
+        journal = new Journal(stateDirectory, id, selfReport, clock);
         inFleet = transport != null;
         localHealth = inFleet ? new HealthSnapshot(clock.wall()) : snapshot;
         incidents = new IncidentTracker(
@@ -87,13 +91,13 @@ final class Outputs {
         }
         notifier = new Notifier(
                 config,
+                stateDirectory,
                 new LocalHealth(snapshot, clusterSnapshots, incidents, selfReport, barrier, clock),
                 selfReport,
                 clock);
         notifier.useActivity(board.activity());
-        activity = new ActivitySync(board.activity(), config.agent().journalDirectory(), transport, clock);
-        maintenance = new MaintenanceManager(
-                config.agent().journalDirectory(), transport, this::stateOf, this::useSchedule, clock);
+        activity = new ActivitySync(board.activity(), stateDirectory, transport, clock);
+        maintenance = new MaintenanceManager(stateDirectory, transport, this::stateOf, this::useSchedule, clock);
         log = new EventLog(names(config));
     }
 
@@ -186,6 +190,11 @@ final class Outputs {
 
     MaintenanceManager maintenance() {
         return maintenance;
+    }
+
+    @Nullable
+    StateDirectory stateDirectory() {
+        return stateDirectory;
     }
 
     Journal journal() {

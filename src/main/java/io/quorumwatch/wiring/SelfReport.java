@@ -8,9 +8,12 @@ import io.quorumwatch.metrics.MetricNames;
 import io.quorumwatch.metrics.MetricsBinder;
 import io.quorumwatch.notify.Notifier;
 import io.quorumwatch.watcher.SelfWatcher;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,8 @@ final class SelfReport implements Journal.Listener, Notifier.Listener {
     private final AgentComponent memberLimit;
     private final AgentComponent guard;
     private List<String> maintenanceProblems = List.of();
+    private volatile @Nullable String damagedState;
+    private @Nullable String saveError;
     private volatile SortedMap<String, String> stalledRemovals = Collections.emptySortedMap();
 
     SelfReport(HealthAggregator health, SelfWatcher watcher, MetricsBinder metrics) {
@@ -94,6 +99,32 @@ final class SelfReport implements Journal.Listener, Notifier.Listener {
     @Override
     public void storeFailing(@Nullable String error) {
         journal.report("deliveries", error);
+    }
+
+    /** The error is null if every state file is saved. */
+    void stateFiles(@Nullable String error, Collection<Path> damaged) {
+        if (!Objects.equals(error, saveError)) {
+            saveError = error;
+            journal.report("files", error);
+        }
+        String description = damaged.isEmpty()
+                ? null
+                : "stored state may be missing; see "
+                        + damaged.stream().map(Path::toString).collect(Collectors.joining(", "));
+        if (Objects.equals(description, damagedState)) {
+            return;
+        }
+        damagedState = description;
+        if (description == null) {
+            health.note("state", HealthStatus.READY, null, Map.of());
+        } else {
+            health.note("state", HealthStatus.AFFECTED, "state-damaged", Map.of("error", description));
+        }
+    }
+
+    @Nullable
+    String damagedState() {
+        return damagedState;
     }
 
     /** The error is null if the configuration was applied. */

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.internal.Version;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.OwnInstance;
@@ -21,7 +22,6 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -48,12 +48,12 @@ final class Sources {
     /** Log positions and checkpoints are kept in {@code journal}, unless it is null. {@code bus} is called only after the start. */
     Sources(
             Profiles profiles,
-            @Nullable Path journal,
+            @Nullable StateDirectory journal,
             Supplier<EventBus> bus,
             ScrapeObserver scrapes,
             AgentClock clock) {
         this.profiles = profiles;
-        readerContext = new ReaderContext(journal, new DetailBoard());
+        readerContext = new ReaderContext(journal == null ? null : journal.path(), new DetailBoard());
         followers = new LogFollowers(
                 cluster -> profiles.logReaderFor(cluster, isOtherClustersInstance(cluster)),
                 event -> bus.get().publish(Addresses.event(event.watched()), event),
@@ -65,6 +65,7 @@ final class Sources {
                 scrapes,
                 ScrapeSettings.forVersion(Version.TEXT),
                 clock);
+        scraper.useStateDirectory(journal);
     }
 
     private Predicate<String> isOtherClustersInstance(ClusterConfig cluster) {

@@ -3,6 +3,7 @@ package io.quorumwatch.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ class BackupReportsTest {
 
     private BackupReports restoredAt(int hours) throws IOException {
         BackupReports reports = startedAt(hours);
-        new ReportStore(directory).sync(reports, hour(hours));
+        new ReportStore(StateDirectories.of(directory), reports, () -> hour(hours)).sync();
         return reports;
     }
 
@@ -72,12 +73,29 @@ class BackupReportsTest {
     }
 
     @Test
+    void aLossLastsThroughRestartsUntilAReportArrivesOrAPeerKnowsBetter() throws IOException {
+        Files.writeString(Files.createDirectory(directory.resolve("backups")).resolve("reports.json"), "");
+        assertThat(restoredAt(5).isLost("kv")).isTrue();
+        BackupReports reports = restoredAt(6);
+
+        assertThat(reports.merge(startedAt(7).toJson(), directory, hour(7))).isFalse();
+        assertThat(reports.isLost("kv")).isTrue();
+        assertThat(problem(reports, 32)).isNotNull();
+        assertThat(reports.report("kv", hour(33))).isTrue();
+        assertThat(reports.isLost("kv")).isFalse();
+
+        BackupReports withPeer = restoredAt(8);
+        assertThat(withPeer.merge(startedAt(0).toJson(), directory, hour(8))).isTrue();
+        assertThat(withPeer.isLost("kv")).isFalse();
+    }
+
+    @Test
     void aDamagedFileIsMovedAsideAndANewerOneIsLeftAlone() throws IOException {
         Path file = Files.createDirectory(directory.resolve("backups")).resolve("reports.json");
         Files.writeString(file, "{\"clusters\": {\"kv\"");
 
         assertThat(problem(restoredAt(0), 0)).isNull();
-        assertThat(file.resolveSibling("reports.json.damaged")).exists();
+        assertThat(StateDirectories.of(directory).damagedFiles()).hasSize(1);
 
         Files.writeString(file, "{\"format_version\": 2}");
 

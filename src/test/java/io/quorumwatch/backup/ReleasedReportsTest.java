@@ -3,6 +3,7 @@ package io.quorumwatch.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ class ReleasedReportsTest {
         BackupReports reports = new BackupReports();
         assertThat(reports.expect(Set.of("kv"), now)).isTrue();
 
-        new ReportStore(journal).sync(reports, now);
+        new ReportStore(StateDirectories.of(journal), reports, () -> now).sync();
 
         ObjectMapper json = new ObjectMapper();
         assertThat(json.readTree(reports.toJson())).isEqualTo(json.readTree(released.toFile()));
@@ -36,7 +37,7 @@ class ReleasedReportsTest {
         BackupReports reports = new BackupReports();
         assertThat(reports.expect(Set.of("kv", "lab"), now)).isTrue();
 
-        new ReportStore(journal).sync(reports, now);
+        new ReportStore(StateDirectories.of(journal), reports, () -> now).sync();
 
         ObjectMapper json = new ObjectMapper();
         assertThat(json.readTree(reports.toJson())).isEqualTo(json.readTree(RELEASED.toFile()));

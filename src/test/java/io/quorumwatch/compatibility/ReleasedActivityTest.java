@@ -2,6 +2,7 @@ package io.quorumwatch.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.health.history.StatusFile;
 import io.quorumwatch.health.history.StatusHistory;
 import io.quorumwatch.incident.activity.ActivityFile;
@@ -34,7 +35,7 @@ class ReleasedActivityTest {
         copy("incidents/activity.json");
         IncidentActivity activity = new IncidentActivity();
 
-        new ActivityFile(journal).sync(activity);
+        new ActivityFile(StateDirectories.of(journal), activity).sync();
 
         assertThat(activity.snapshot().acknowledgements()).singleElement().satisfies(acknowledgement -> {
             assertThat(acknowledgement.incident()).isEqualTo(INCIDENT);
@@ -53,7 +54,7 @@ class ReleasedActivityTest {
         copy("history/status.json");
         StatusHistory history = new StatusHistory();
 
-        StatusFile.open(journal, history).close();
+        new StatusFile(StateDirectories.of(journal), history).restore();
 
         assertThat(history.uptime("kv", Duration.ofDays(30), STOPPED))
                 .isEqualTo(new StatusHistory.Uptime(2_587_747, 423, 3830));

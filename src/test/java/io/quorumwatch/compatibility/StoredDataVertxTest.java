@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Journal;
 import io.quorumwatch.incident.journal.JournalVerifier;
@@ -59,7 +60,7 @@ class StoredDataVertxTest {
         Files.copy(Released.file(fixture + "/journal-00000001.jsonl"), directory.resolve("journal-00000001.jsonl"));
         long records = JournalVerifier.verify(directory).records();
         Failures failures = new Failures(new CopyOnWriteArrayList<>());
-        Journal journal = new Journal(directory, "released", failures, new FixedClock(now, 0));
+        Journal journal = new Journal(StateDirectories.of(directory), "released", failures, new FixedClock(now, 0));
 
         String deployment = Waiting.await(vertx.deployVerticle(journal));
         List<ClusterMemory> restored = List.copyOf(journal.remembered().clusters());

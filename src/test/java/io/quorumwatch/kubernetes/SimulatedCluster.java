@@ -7,6 +7,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.health.restart.DcsHealth;
@@ -65,7 +66,11 @@ final class SimulatedCluster implements Advisor {
                 directory.resolve("agent.yaml"),
                 "clusters: [{name: kv, profile: etcd, members: ['kv.invalid:2379']}]"));
         manager = new MaintenanceManager(
-                directory, null, name -> snapshot.state(), schedule -> Future.succeededFuture(), clock);
+                StateDirectories.of(directory),
+                null,
+                name -> snapshot.state(),
+                schedule -> Future.succeededFuture(),
+                clock);
         Waiting.await(vertx.deployVerticle(manager));
         discovered();
         reload();

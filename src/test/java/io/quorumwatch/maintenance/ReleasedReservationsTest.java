@@ -2,6 +2,7 @@ package io.quorumwatch.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -12,8 +13,9 @@ class ReleasedReservationsTest {
 
     @Test
     void readsTheFileOfTheRelease() throws IOException {
-        WindowCodec.Decoded stored =
-                new WindowFile(Path.of("src/test/resources/released/8b6ed980"), "reservations").read();
+        WindowCodec.Decoded stored = new WindowFile(
+                        StateDirectories.of(Path.of("src/test/resources/released/8b6ed980")), "reservations")
+                .read();
 
         assertThat(stored.damaged()).isFalse();
         assertThat(stored.set().windows().values())

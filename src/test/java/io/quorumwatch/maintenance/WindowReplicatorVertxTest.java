@@ -3,6 +3,7 @@ package io.quorumwatch.maintenance;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
@@ -82,7 +83,7 @@ class WindowReplicatorVertxTest {
 
     private MaintenanceManager start(String name) throws Exception {
         MaintenanceManager manager = new MaintenanceManager(
-                directory.resolve(name),
+                StateDirectories.of(directory.resolve(name)),
                 network.join(name),
                 cluster -> null,
                 schedule -> {

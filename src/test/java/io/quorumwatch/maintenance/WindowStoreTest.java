@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.disk.StateDirectories;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,7 +55,9 @@ class WindowStoreTest {
         Files.writeString(file, damaged);
 
         assertThat(restart().set().windows()).containsOnlyKeys("second");
-        Path backup = new WindowFile(directory, "maintenance").backups().get(0);
+        Path backup = new WindowFile(StateDirectories.of(directory), "maintenance")
+                .backups()
+                .get(0);
         assertThat(Files.readString(backup)).isEqualTo(damaged);
         assertThat(restart().problems()).singleElement().asString().contains(backup.toString());
         Files.delete(backup);
@@ -103,7 +106,7 @@ class WindowStoreTest {
     }
 
     private WindowStore restart() {
-        WindowStore restarted = new WindowStore(directory, "maintenance");
+        WindowStore restarted = new WindowStore(StateDirectories.of(directory), "maintenance");
         var unused = restarted.merge(WindowSet.EMPTY, NOW);
         return restarted;
     }

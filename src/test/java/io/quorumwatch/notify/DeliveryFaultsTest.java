@@ -228,6 +228,25 @@ class DeliveryFaultsTest {
     }
 
     @Test
+    void anIncidentThatWasLostWithADamagedJournalIsNotResolvedUntilTheWarningIsCleared() {
+        world.fire("kv", OUTAGE);
+        world.settle();
+        world.kill(world.agent());
+        world.open.clear();
+        world.notReady.clear();
+        world.agent().damagedState = "journal-00000001.jsonl.damaged-1";
+        world.start(world.agent());
+        world.advance(600);
+
+        assertThat(world.pagerDuty.open()).extracting(Message::toString).containsExactly("kv page");
+        assertThat(world.slack.news()).containsExactly("agent warning");
+
+        world.agent().damagedState = null;
+        world.advance(60);
+        assertNothingIsOpen();
+    }
+
+    @Test
     void afterAFullDiskNothingPagesFromStoredStateAndUnrecordedAlertsResolve() {
         world.fire("kv", OUTAGE);
         world.settle();

@@ -7,6 +7,7 @@ import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.notify.DeliveryStore.Content;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,19 +47,13 @@ class DeliveryFileTest {
     }
 
     private DeliveryFile opened() throws IOException {
-        DeliveryFile file = new DeliveryFile(directory);
+        DeliveryFile file = new DeliveryFile(StateDirectories.of(directory));
         var unused = file.open();
         return file;
     }
 
-    private Content reopen(DeliveryFile file) throws IOException {
-        file.close();
-        DeliveryFile next = new DeliveryFile(directory);
-        try {
-            return next.open().orElseThrow();
-        } finally {
-            next.close();
-        }
+    private Content reopen() throws IOException {
+        return new DeliveryFile(StateDirectories.of(directory)).open().orElseThrow();
     }
 
     private Path path() {
@@ -73,7 +68,7 @@ class DeliveryFileTest {
         put(file, alert("kv", 1));
         file.write(Map.of(alert("lab", 0).key(), Optional.empty()));
 
-        assertThat(reopen(file)).isEqualTo(new Content(List.of(alert("kv", 1)), false));
+        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), false));
         assertThat(path()).content().doesNotContain("s3cret");
     }
 
@@ -81,7 +76,7 @@ class DeliveryFileTest {
     void readsVersionOne() throws IOException {
         Files.copy(Path.of("src/test/resources/journal/deliveries-1.jsonl"), path());
 
-        assertThat(reopen(new DeliveryFile(directory)).alerts())
+        assertThat(reopen().alerts())
                 .extracting(each -> AlertText.dedupKey(each.alert()) + " "
                         + each.alert().severity().word() + " " + each.delivered())
                 .containsExactly("quorumwatch/kv page 1");
@@ -98,7 +93,7 @@ class DeliveryFileTest {
                 ReceiverConfig.of(Kind.SLACK, server + "slack", null));
 
         assertThat(ReceiverNames.assign(
-                        reopen(new DeliveryFile(directory)).alerts(),
+                        reopen().alerts(),
                         ReceiverNames.of(ReceiverConfig.settings(configs, null)).keySet()))
                 .hasSize(4)
                 .allSatisfy((receiver, alerts) -> assertThat(alerts)
@@ -116,7 +111,7 @@ class DeliveryFileTest {
         put(file, alert("lab", 1));
 
         assertThat(Files.readAllLines(path())).hasSize(3);
-        assertThat(reopen(file).alerts()).hasSize(2);
+        assertThat(reopen().alerts()).hasSize(2);
     }
 
     @ParameterizedTest
@@ -126,14 +121,13 @@ class DeliveryFileTest {
         put(file, alert("kv", 1));
         Files.writeString(path(), tail, StandardOpenOption.APPEND);
 
-        assertThat(reopen(file)).isEqualTo(new Content(List.of(alert("kv", 1)), incomplete));
+        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), incomplete));
     }
 
     @Test
     void aFailedWriteMarksItIncompleteUntilOneSucceeds() throws IOException {
         DeliveryFile first = opened();
         put(first, alert("kv", 1));
-        first.close();
         Path obstacle = Files.createDirectory(directory.resolve(DeliveryFile.NAME + ".new"));
         DeliveryFile file = opened();
 
@@ -142,15 +136,15 @@ class DeliveryFileTest {
 
         Files.delete(obstacle);
         file.write(Map.of());
-        assertThat(reopen(file)).isEqualTo(new Content(List.of(alert("kv", 1), alert("lab", 1)), false));
+        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1), alert("lab", 1)), false));
         Files.delete(directory.resolve(DeliveryFile.MARKER));
-        assertThat(reopen(file).incomplete()).isTrue();
+        assertThat(reopen().incomplete()).isTrue();
     }
 
     @Test
     void aNewerFormatIsLeftUnchanged() throws IOException {
         Files.writeString(path(), "{\"format_version\":2}\n");
-        DeliveryFile file = new DeliveryFile(directory);
+        DeliveryFile file = new DeliveryFile(StateDirectories.of(directory));
 
         assertThatIOException().isThrownBy(file::open).withMessageContaining("format version 2");
         assertThatIOException().isThrownBy(() -> put(file, alert("kv", 1)));

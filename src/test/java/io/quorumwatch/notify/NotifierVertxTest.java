@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
@@ -129,7 +130,12 @@ class NotifierVertxTest {
     @CanIgnoreReturnValue
     private String start(String notify) throws Exception {
         Surroundings surroundings = new Surroundings();
-        notifier = new Notifier(config(notify), surroundings, surroundings, new SystemClock());
+        notifier = new Notifier(
+                config(notify),
+                StateDirectories.of(directory.resolve("journal")),
+                surroundings,
+                surroundings,
+                new SystemClock());
         String id = await(vertx.deployVerticle(notifier));
         await(notifier.resume(new Remembered(Instant.now(), List.of(), List.of(), Untold.NOTHING)));
         notifier.watch(List.of());

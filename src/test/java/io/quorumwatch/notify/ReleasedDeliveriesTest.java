@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,17 +19,13 @@ class ReleasedDeliveriesTest {
                 Path.of("src/test/resources/released", release, "journal/deliveries.jsonl"),
                 journal.resolve(DeliveryFile.NAME));
         Files.createFile(journal.resolve(DeliveryFile.MARKER));
-        DeliveryFile file = new DeliveryFile(journal);
-        try {
-            var content = file.open().orElseThrow();
+        DeliveryFile file = new DeliveryFile(StateDirectories.of(journal));
+        var content = file.open().orElseThrow();
 
-            assertThat(content.incomplete()).isFalse();
-            assertThat(content.alerts())
-                    .filteredOn(StoredAlert::opened)
-                    .extracting(each -> AlertText.dedupKey(each.alert()))
-                    .contains("quorumwatch/kv/site=eu", "quorumwatch/kv/site=eu/outage");
-        } finally {
-            file.close();
-        }
+        assertThat(content.incomplete()).isFalse();
+        assertThat(content.alerts())
+                .filteredOn(StoredAlert::opened)
+                .extracting(each -> AlertText.dedupKey(each.alert()))
+                .contains("quorumwatch/kv/site=eu", "quorumwatch/kv/site=eu/outage");
     }
 }

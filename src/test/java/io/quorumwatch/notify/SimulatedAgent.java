@@ -37,6 +37,7 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     IncidentActivity activity = new IncidentActivity();
     boolean paused;
     boolean diskFull;
+    String damagedState;
     Map<String, String> stalledRemovals = Map.of();
     int staleClusters;
     String membersBeyondLimit;
@@ -251,6 +252,11 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     @Override
     public int staleClusters() {
         return staleClusters;
+    }
+
+    @Override
+    public @Nullable String damagedState() {
+        return damagedState;
     }
 
     @Override

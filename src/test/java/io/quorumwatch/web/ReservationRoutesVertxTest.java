@@ -10,6 +10,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
@@ -350,7 +351,7 @@ class ReservationRoutesVertxTest {
     private void start(String agent) throws Exception {
         FleetTransport transport = network.join(agent);
         MaintenanceManager manager = new MaintenanceManager(
-                directory.resolve(agent),
+                StateDirectories.of(directory.resolve(agent)),
                 transport,
                 cluster -> snapshot.state(),
                 schedule -> Future.succeededFuture(),

@@ -1,6 +1,7 @@
 package io.quorumwatch.health.history;
 
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.time.AgentClock;
@@ -10,7 +11,6 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,10 +34,9 @@ public final class HistoryRecorder extends VerticleBase {
     private final HealthSnapshot health;
     private final ClusterSnapshots clusters;
     private final Function<Instant, Map<String, RecentService>> timelines;
-    private final @Nullable Path journalDirectory;
+    private final @Nullable StatusFile file;
     private final AgentClock clock;
     private List<PollLoop> loops = List.of();
-    private volatile @Nullable StatusFile file;
 
     /** Without a journal directory the history is kept in memory only. */
     public HistoryRecorder(
@@ -45,13 +44,13 @@ public final class HistoryRecorder extends VerticleBase {
             HealthSnapshot health,
             ClusterSnapshots clusters,
             Function<Instant, Map<String, RecentService>> timelines,
-            @Nullable Path journalDirectory,
+            @Nullable StateDirectory directory,
             AgentClock clock) {
         this.history = history;
         this.health = health;
         this.clusters = clusters;
         this.timelines = timelines;
-        this.journalDirectory = journalDirectory;
+        file = directory == null ? null : new StatusFile(directory, history.status());
         this.clock = clock;
     }
 
@@ -68,9 +67,9 @@ public final class HistoryRecorder extends VerticleBase {
                 Timers.of(vertx),
                 clock,
                 SAVE_INTERVAL,
-                tick -> vertx.executeBlocking(() -> save(file)).onFailure(HistoryRecorder::warn));
+                tick -> vertx.executeBlocking(this::save).onFailure(HistoryRecorder::warn));
         loops = List.of(sampling, saving);
-        return bestEffort(this::open).onSuccess(opened -> {
+        return bestEffort(this::restore).onSuccess(opened -> {
             sampling.start(Duration.ZERO, LoopMonitor.PERIOD);
             saving.start(SAVE_INTERVAL.dividedBy(2));
         });
@@ -79,11 +78,7 @@ public final class HistoryRecorder extends VerticleBase {
     @Override
     public Future<?> stop() {
         loops.forEach(PollLoop::stop);
-        return bestEffort(() -> {
-            try (StatusFile opened = file) {
-                return save(opened);
-            }
-        });
+        return bestEffort(this::save);
     }
 
     private @Nullable Void sample() {
@@ -93,14 +88,16 @@ public final class HistoryRecorder extends VerticleBase {
         return null;
     }
 
-    private @Nullable Void open() throws IOException {
-        file = journalDirectory == null ? null : StatusFile.open(journalDirectory, history.status());
+    private @Nullable Void restore() throws IOException {
+        if (file != null) {
+            file.restore();
+        }
         return null;
     }
 
-    private static @Nullable Void save(@Nullable StatusFile opened) throws IOException {
-        if (opened != null) {
-            opened.save();
+    private @Nullable Void save() {
+        if (file != null) {
+            file.save();
         }
         return null;
     }

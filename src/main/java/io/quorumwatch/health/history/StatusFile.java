@@ -1,62 +1,53 @@
 package io.quorumwatch.health.history;
 
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorumwatch.disk.DirectoryLock;
-import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.disk.StateFile;
 import io.quorumwatch.state.ServiceTimeline.Kind;
-import java.io.CharConversionException;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Persists a {@link StatusHistory} below the journal directory. Every method blocks. */
-public record StatusFile(Path file, DirectoryLock lock, StatusHistory history) implements AutoCloseable {
+public final class StatusFile {
 
     private static final int VERSION = 1;
     private static final ObjectMapper MAPPER = new ObjectMapper();
-    private static final Logger logger = LoggerFactory.getLogger(StatusFile.class);
 
-    /**
-     * Locks the file and restores the history from it. A damaged file is moved aside.
-     *
-     * @throws IOException if the file is unreadable, in use or from a newer release; it is then left unchanged
-     */
-    public static StatusFile open(Path journalDirectory, StatusHistory history) throws IOException {
-        Path directory = journalDirectory.resolve("history");
-        StatusFile opened =
-                new StatusFile(directory.resolve("status.json"), DirectoryLock.take(directory, "lock"), history);
-        try {
-            opened.restore();
-            return opened;
-        } catch (IOException e) {
-            opened.close();
-            throw e;
-        }
+    private final StateDirectory directory;
+    private final StatusHistory history;
+    private final StateFile<StatusHistory.Checkpoint> file;
+    private volatile boolean restored;
+
+    public StatusFile(StateDirectory directory, StatusHistory history) {
+        this.directory = directory;
+        this.history = history;
+        file = directory.file("history/status.json", this::restoreOnce);
     }
 
-    private void restore() throws IOException {
-        if (Files.notExists(file)) {
-            return;
+    /**
+     * Restores the history.
+     *
+     * @throws IOException if the file is unreadable, in use or from a newer release; the first save that can read it then restores it
+     */
+    public void restore() throws IOException {
+        directory.requireNoOtherAgent();
+        var unused = file.read();
+    }
+
+    private StatusHistory.Checkpoint restoreOnce(byte[] content) throws IOException {
+        JsonNode json = MAPPER.readTree(content);
+        FormatVersion.require(json, VERSION, file.path());
+        StatusHistory.Checkpoint stored = parse(json);
+        if (!restored) {
+            history.restore(stored);
+            restored = true;
         }
-        try {
-            JsonNode json = MAPPER.readTree(file.toFile());
-            FormatVersion.require(json, VERSION, file);
-            history.restore(parse(json));
-        } catch (JacksonException | CharConversionException | IllegalArgumentException damaged) {
-            Path aside =
-                    Files.move(file, file.resolveSibling("status.json.damaged"), StandardCopyOption.REPLACE_EXISTING);
-            logger.atWarn().addKeyValue("moved_to", aside.toString()).log("status_history_damaged");
-        }
+        return stored;
     }
 
     private static StatusHistory.Checkpoint parse(JsonNode json) {
@@ -88,24 +79,21 @@ public record StatusFile(Path file, DirectoryLock lock, StatusHistory history) i
         return service;
     }
 
-    /** Replaces the file atomically. */
-    public void save() throws IOException {
-        StatusHistory.Checkpoint checkpoint = history.checkpoint();
-        DurableFiles.replace(
-                file,
-                MAPPER.writeValueAsBytes(Map.of(
-                        FormatVersion.FIELD,
-                        VERSION,
-                        "newest_interval",
-                        checkpoint.newestInterval(),
-                        "clusters",
-                        checkpoint.clusters(),
-                        "service",
-                        checkpoint.service())));
+    /** Replaces the file. A failed write is retried. */
+    public void save() {
+        file.saveEventually(this::encode);
     }
 
-    @Override
-    public void close() throws IOException {
-        lock.close();
+    private byte[] encode() throws IOException {
+        StatusHistory.Checkpoint checkpoint = history.checkpoint();
+        return MAPPER.writeValueAsBytes(Map.of(
+                FormatVersion.FIELD,
+                VERSION,
+                "newest_interval",
+                checkpoint.newestInterval(),
+                "clusters",
+                checkpoint.clusters(),
+                "service",
+                checkpoint.service()));
     }
 }

@@ -1,51 +1,47 @@
 package io.quorumwatch.incident.activity;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import io.quorumwatch.disk.DurableFiles;
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.disk.StateFile;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps an {@link IncidentActivity} in the journal directory. Blocks. */
 public final class ActivityFile {
 
-    private static final Logger logger = LoggerFactory.getLogger(ActivityFile.class);
+    private static final String NAME = "incidents/activity.json";
 
-    private final Path directory;
-    private final Path file;
+    private final StateDirectory directory;
+    private final IncidentActivity activity;
+    private final StateFile<ActivitySnapshot> file;
     private boolean restored;
     private long storedRevision;
 
-    public ActivityFile(Path journalDirectory) {
-        directory = journalDirectory.resolve("incidents");
-        file = directory.resolve("activity.json");
+    public ActivityFile(StateDirectory directory, IncidentActivity activity) {
+        this.directory = directory;
+        this.activity = activity;
+        file = directory.file(NAME, this::restore);
     }
 
-    /** Writes any change, after it has added the stored content on first use. A file of a newer release is left unchanged. */
-    public synchronized void sync(IncidentActivity activity) throws IOException {
-        if (!restored && Files.exists(file)) {
-            restore(activity);
+    /** Saves any change, after it has added the stored content on first use. A failed write is retried. */
+    public synchronized void sync() throws IOException {
+        if (!restored) {
+            try {
+                directory.requireNoOtherAgent();
+                var unused = file.read();
+                restored = true;
+            } catch (IOException unreadable) {
+                // The save reads again, and reports the failure.
+            }
         }
-        restored = true;
         long revision = activity.revision();
-        if (revision != storedRevision) {
-            Files.createDirectories(directory);
-            DurableFiles.replace(file, activity.snapshot().encode());
-            DurableFiles.syncDirectory(directory);
+        if (!restored || revision != storedRevision) {
+            file.save(() -> activity.snapshot().encode());
             storedRevision = revision;
         }
     }
 
-    private void restore(IncidentActivity activity) throws IOException {
-        try {
-            activity.merge(ActivitySnapshot.decode(Files.readAllBytes(file), file));
-        } catch (JsonProcessingException damaged) {
-            Path aside =
-                    Files.move(file, file.resolveSibling("activity.json.damaged"), StandardCopyOption.REPLACE_EXISTING);
-            logger.atWarn().addKeyValue("moved_to", aside.toString()).log("incident_activity_damaged");
-        }
+    private ActivitySnapshot restore(byte[] content) throws IOException {
+        ActivitySnapshot stored = ActivitySnapshot.decode(content, file.path());
+        activity.merge(stored);
+        return stored;
     }
 }

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
@@ -12,7 +13,6 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -50,7 +50,7 @@ public final class Journal extends VerticleBase {
         void failed(String why);
     }
 
-    private final @Nullable Path directory;
+    private final @Nullable StateDirectory directory;
     private final String agent;
     private final AgentClock clock;
     private final Listener listener;
@@ -70,11 +70,14 @@ public final class Journal extends VerticleBase {
     /** What is read later comes too late for anybody to go on with it. */
     private boolean started;
 
+    /** Whether the start has read the journal, even if it could not write to it. */
+    private boolean restored;
+
     /**
      * @param directory where it is kept; null for nowhere
      * @param agent whose journal it is
      */
-    public Journal(@Nullable Path directory, String agent, Listener listener, AgentClock clock) {
+    public Journal(@Nullable StateDirectory directory, String agent, Listener listener, AgentClock clock) {
         this.directory = directory;
         this.agent = agent;
         this.clock = clock;
@@ -181,11 +184,34 @@ public final class Journal extends VerticleBase {
 
     private void write(List<Incident> told, Map<String, ClusterMemory> memories, Instant now) throws IOException {
         if (writer == null && directory != null) {
-            writer = new JournalWriter(directory, agent, !started, JournalWriter.FILE_BYTES, now);
-            remembered = started ? Remembered.NOTHING : writer.remembered();
+            writer = open(directory, now);
         }
         if (writer != null) {
             writer.write(told, memories.values(), now);
+        }
+    }
+
+    private JournalWriter open(StateDirectory state, Instant now) throws IOException {
+        try {
+            JournalWriter opened = new JournalWriter(state, agent, !started || restored, JournalWriter.FILE_BYTES, now);
+            if (!started) {
+                remembered = opened.remembered();
+            }
+            return opened;
+        } catch (IOException unwritable) {
+            if (!started && !restored) {
+                restoreReadOnly(state, now);
+            }
+            throw unwritable;
+        }
+    }
+
+    private void restoreReadOnly(StateDirectory state, Instant now) {
+        try {
+            remembered = JournalWriter.read(state, now);
+            restored = true;
+        } catch (IOException unreadable) {
+            // The listener gets the failure of the write, which has the same cause.
         }
     }
 

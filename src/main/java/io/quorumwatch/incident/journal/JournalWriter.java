@@ -1,7 +1,7 @@
 package io.quorumwatch.incident.journal;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.disk.DirectoryLock;
+import io.quorumwatch.disk.StateDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -17,11 +17,12 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a journal, which it alone does until it is closed. What could not be written can be written again: nothing of it counts then.
+ * Writes a journal. What could not be written can be written again: nothing of it counts then.
  * Blocks; used by one thread at a time.
  */
 final class JournalWriter implements AutoCloseable {
@@ -34,12 +35,9 @@ final class JournalWriter implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(JournalWriter.class);
 
-    private static final String LOCK = "journal.lock";
-
     private final Path directory;
     private final String agent;
     private final long fileBytes;
-    private final DirectoryLock lock;
     private final Recollection recollection = new Recollection();
     private int number;
     private FileChannel channel;
@@ -57,44 +55,71 @@ final class JournalWriter implements AutoCloseable {
      * @param fileBytes so large a file gets a successor, if it is twice as large as it began
      * @throws IOException also while another agent writes it
      */
-    JournalWriter(Path directory, String agent, boolean resumes, long fileBytes, Instant now) throws IOException {
-        this.directory = directory;
+    JournalWriter(StateDirectory state, String agent, boolean resumes, long fileBytes, Instant now) throws IOException {
+        directory = state.path();
         this.agent = agent;
         this.fileBytes = fileBytes;
         full = fileBytes;
-        lock = DirectoryLock.take(directory, LOCK);
+        state.lock();
+        channel = goOn(state, resumes, now);
         try {
-            channel = goOn(resumes, now);
             write(List.of(JournalRecord.of("started", agent, now, hash)), now);
         } catch (IOException | RuntimeException failure) {
-            lock.close();
+            channel.close();
             throw failure;
         }
     }
 
-    private FileChannel goOn(boolean resumes, Instant now) throws IOException {
-        List<JournalFile> files = JournalFile.all(directory);
-        number = files.isEmpty() ? 0 : files.get(files.size() - 1).number();
+    /** Reads what an agent would restore, for a directory that cannot be written. */
+    static Remembered read(StateDirectory state, Instant now) throws IOException {
+        state.requireNoOtherAgent();
+        Recollection recollection = new Recollection();
+        if (readLatest(state, recollection, now) != null && recollection.isTooOld(now)) {
+            recollection.dropPending();
+        }
+        return recollection.remembered();
+    }
+
+    /** The newest file that has records. */
+    private record Latest(JournalFile file, JournalFile.Content content) {}
+
+    private static @Nullable Latest readLatest(StateDirectory state, Recollection into, Instant now)
+            throws IOException {
+        List<JournalFile> files = JournalFile.all(state.path());
         for (int i = files.size() - 1; i >= 0; i--) {
             JournalFile file = files.get(i);
-            JournalFile.Content content = file.read(null, recollection::recall);
+            JournalFile.Content content = file.read(null, into::recall);
+            if (content.records() == 0 || content.isCutOff() || content.damage() != null) {
+                state.markDamaged(file.path());
+            }
             if (content.records() > 0) {
                 Instant touched = Files.getLastModifiedTime(file.path()).toInstant();
-                recollection.livedAt(touched.isAfter(now) ? now : touched);
-                hash = content.hash();
-                length = content.bytes();
-                boolean ends = !resumes || recollection.isTooOld(now);
-                if (!resumes) {
-                    recollection.end();
-                } else if (ends) {
-                    recollection.dropPending();
-                }
-                return ends || content.damage() != null || file.number() != number
-                        ? begin("continued", now)
-                        : FileChannel.open(file.path(), StandardOpenOption.WRITE);
+                into.livedAt(touched.isAfter(now) ? now : touched);
+                return new Latest(file, content);
             }
         }
-        return begin("begun", now);
+        return null;
+    }
+
+    private FileChannel goOn(StateDirectory state, boolean resumes, Instant now) throws IOException {
+        List<JournalFile> files = JournalFile.all(directory);
+        number = files.isEmpty() ? 0 : files.get(files.size() - 1).number();
+        Latest latest = readLatest(state, recollection, now);
+        if (latest == null) {
+            return begin("begun", now);
+        }
+        state.prepareToChange(latest.file().path());
+        hash = latest.content().hash();
+        length = latest.content().bytes();
+        boolean ends = !resumes || recollection.isTooOld(now);
+        if (!resumes) {
+            recollection.end();
+        } else if (ends) {
+            recollection.dropPending();
+        }
+        return ends || latest.content().damage() != null || latest.file().number() != number
+                ? begin("continued", now)
+                : FileChannel.open(latest.file().path(), StandardOpenOption.WRITE);
     }
 
     /** What there is to go on with. */
@@ -190,7 +215,7 @@ final class JournalWriter implements AutoCloseable {
         touch(now);
     }
 
-    /** Says that the agent has stopped, and lets others write. */
+    /** Says that the agent has stopped. */
     void close(Instant now) throws IOException {
         try (this) {
             write(List.of(JournalRecord.of("stopped", agent, now, hash)), now);
@@ -199,9 +224,7 @@ final class JournalWriter implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        try (lock) {
-            channel.close();
-        }
+        channel.close();
     }
 
     /** Records as they will stand in a file. */

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ScrapeObserver;
 import io.quorumwatch.time.AgentClock;
@@ -16,7 +17,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.buffer.Buffer;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -88,7 +88,7 @@ public final class MemberDiscovery extends VerticleBase {
             DiscoveryListener listener,
             DiscoverySettings settings,
             AgentClock clock,
-            @Nullable Path journal) {
+            @Nullable StateDirectory journal) {
         rosters = new RosterStore(journal);
         this.terms = terms;
         this.listener = listener;

@@ -2,7 +2,6 @@ package io.quorumwatch.source.discovery;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JacksonException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,12 +12,12 @@ import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
-import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.disk.StateFile;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The latest roster of each cluster, in memory and in the journal directory. A failure is logged and loses only the file. Blocks. */
+/** The latest roster of each cluster, in memory and in the journal directory. Blocks. */
 final class RosterStore {
 
     private static final int VERSION = 1;
@@ -40,11 +39,12 @@ final class RosterStore {
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .setDefaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL));
 
-    private final @Nullable Path directory;
+    private final @Nullable StateDirectory directory;
+    private final Map<String, StateFile<Roster.State>> files = new ConcurrentHashMap<>();
     private final Map<String, Roster.State> states = new ConcurrentHashMap<>();
 
-    RosterStore(@Nullable Path journal) {
-        directory = journal == null ? null : journal.resolve("rosters");
+    RosterStore(@Nullable StateDirectory directory) {
+        this.directory = directory;
     }
 
     /** Identifies a roster by where its members come from, so that it survives a rename. It names files and fleet messages, so the text must not change. */
@@ -95,7 +95,9 @@ final class RosterStore {
     Roster.State load(String key) {
         return states.computeIfAbsent(key, unused -> {
             try {
-                return directory == null ? Roster.State.EMPTY : read(directory.resolve(key + ".json"));
+                return directory == null
+                        ? Roster.State.EMPTY
+                        : file(directory, key).read().orElse(Roster.State.EMPTY);
             } catch (IOException unreadable) {
                 warn(unreadable);
                 return Roster.State.EMPTY;
@@ -107,32 +109,25 @@ final class RosterStore {
     boolean save(String key, Roster.State state) {
         boolean changed = !state.equals(states.put(key, state));
         if (changed && directory != null) {
-            write(directory.resolve(key + ".json"), state);
+            file(directory, key).saveEventually(() -> toJson(state));
         }
         return changed;
     }
 
-    private static void write(Path file, Roster.State state) {
-        try {
-            try {
-                var unused = read(file);
-            } catch (JacksonException damaged) {
-                // A damaged file is replaced, but one of a newer release is not.
-            }
-            ObjectNode json = JSON.createObjectNode().put(FormatVersion.FIELD, VERSION);
-            Files.createDirectories(file.getParent());
-            DurableFiles.replace(file, JSON.writeValueAsBytes(json.setAll(JSON.<ObjectNode>valueToTree(state))));
-        } catch (IOException failure) {
-            warn(failure);
-        }
+    private StateFile<Roster.State> file(StateDirectory in, String key) {
+        return files.computeIfAbsent(
+                "rosters/" + key + ".json",
+                name -> in.file(name, content -> parse(content, in.path().resolve(name))));
     }
 
-    private static Roster.State read(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return Roster.State.EMPTY;
-        }
+    private static byte[] toJson(Roster.State state) throws IOException {
+        ObjectNode json = JSON.createObjectNode().put(FormatVersion.FIELD, VERSION);
+        return JSON.writeValueAsBytes(json.setAll(JSON.<ObjectNode>valueToTree(state)));
+    }
+
+    private static Roster.State parse(byte[] content, Path file) throws IOException {
         JsonNode json = JSON.createObjectNode();
-        var unused = JSON.readerForUpdating(json).readValue(file.toFile());
+        var unused = JSON.readerForUpdating(json).readValue(content);
         FormatVersion.require(json, VERSION, file);
         return JSON.treeToValue(json, Roster.State.class);
     }

@@ -1,34 +1,20 @@
 package io.quorumwatch.source.logs;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorumwatch.config.Urls;
-import io.quorumwatch.disk.DirectoryLock;
-import io.quorumwatch.disk.DurableFiles;
 import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.disk.StateFile;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
-/**
- * The cursors of all logs on disk: {@code cursors.json}, one object of log names and cursors. Written by one agent at a time, for as long as
- * it has not closed it; another one reads it and may write when that one has gone. Blocks; used by one thread at a time.
- */
-final class CursorFile implements AutoCloseable {
-
-    private static final String NAME = "cursors.json";
-    private static final String LOCK = "cursors.lock";
-
-    /** Thousands of logs. */
-    private static final long MOST_BYTES = 16L * 1024 * 1024;
+/** The cursors of all logs on disk: {@code cursors.json}, one object of log names and cursors. Blocks. */
+final class CursorFile {
 
     private static final int VERSION = 1;
 
@@ -37,20 +23,22 @@ final class CursorFile implements AutoCloseable {
     /** Unversioned files have the full gateway URL in the key. */
     private static final Pattern GATEWAY_URL = Pattern.compile("(?<=, url=)\\S+(?=}$)");
 
-    private final Path directory;
-    private @Nullable DirectoryLock owned;
+    private final StateFile<Map<String, String>> file;
 
-    CursorFile(Path directory) {
-        this.directory = directory;
+    CursorFile(StateDirectory directory) {
+        file = directory.file("cursors.json", this::parse);
     }
 
-    /** Reads them; none when there is no file. */
+    /** Returns no cursors if the file is missing or damaged. */
     Map<String, String> read() throws IOException {
-        Path file = directory.resolve(NAME);
-        JsonNode json = parse(file);
-        FormatVersion.require(json, VERSION, file);
+        return file.read().orElse(Map.of());
+    }
+
+    private Map<String, String> parse(byte[] content) throws IOException {
+        JsonNode json = JSON.readTree(content);
+        FormatVersion.require(json, VERSION, file.path());
         if (!json.isObject()) {
-            throw new IOException(file + " is not a JSON object");
+            throw new IllegalArgumentException("not a JSON object");
         }
         Map<String, String> cursors = new HashMap<>();
         for (Map.Entry<String, JsonNode> field : json.properties()) {
@@ -61,52 +49,18 @@ final class CursorFile implements AutoCloseable {
                 continue;
             }
             if (!field.getValue().isTextual()) {
-                throw new IOException(file + ": the cursor of " + log + " is not a string");
+                throw new IllegalArgumentException("the cursor of " + log + " is not a string");
             }
             cursors.put(log, field.getValue().asText());
         }
         return cursors;
     }
 
-    /** Returns a missing node for a corrupt file. */
-    private static JsonNode parse(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return JSON.createObjectNode();
-        }
-        if (Files.size(file) > MOST_BYTES) {
-            throw new IOException(file + " is too large");
-        }
-        try {
-            return JSON.readTree(Files.readString(file));
-        } catch (JsonProcessingException | CharacterCodingException corrupt) {
-            return JSON.missingNode();
-        }
-    }
-
-    /**
-     * Replaces them: after a crash the file is the old one or the new one, never half of one.
-     *
-     * @throws IOException also while another agent writes there
-     */
-    void write(Map<String, String> cursors) throws IOException {
-        if (owned == null) {
-            Path file = directory.resolve(NAME);
-            FormatVersion.require(parse(file), VERSION, file);
-            owned = DirectoryLock.take(directory, LOCK);
-        }
+    /** Replaces the cursors. A failed write is retried. */
+    void save(Map<String, String> cursors) {
         Map<String, String> fields = new TreeMap<>(cursors);
         // A string, because releases without a version marker reject other values.
         fields.put(FormatVersion.FIELD, String.valueOf(VERSION));
-        DurableFiles.replace(directory.resolve(NAME), JSON.writeValueAsBytes(fields));
-    }
-
-    /** Lets others write. */
-    @Override
-    public void close() throws IOException {
-        DirectoryLock lock = owned;
-        owned = null;
-        if (lock != null) {
-            lock.close();
-        }
+        file.saveEventually(() -> JSON.writeValueAsBytes(fields));
     }
 }

@@ -1,8 +1,8 @@
 package io.quorumwatch.source.logs;
 
+import io.quorumwatch.disk.StateDirectory;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +16,6 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Where every log goes on. Set from any thread at any rate; saved when {@link #save} is called, and only when something has changed.
- * A file that cannot be read or written is warned about, and then does without.
  */
 final class Cursors {
 
@@ -29,11 +28,10 @@ final class Cursors {
     private final Map<String, String> cursors = new ConcurrentHashMap<>();
     private final Map<String, Duration> withoutLog = new HashMap<>();
     private final AtomicBoolean changed = new AtomicBoolean();
-    private final AtomicBoolean failing = new AtomicBoolean();
     private Future<Void> saving = Future.succeededFuture();
 
     /** @param directory where they are kept; null keeps them in memory only */
-    Cursors(@Nullable Path directory) {
+    Cursors(@Nullable StateDirectory directory) {
         file = directory == null ? null : new CursorFile(directory);
     }
 
@@ -46,7 +44,9 @@ final class Cursors {
             if (read.succeeded()) {
                 cursors.putAll(read.result());
             } else {
-                warn("cursors_ignored", read.cause());
+                logger.atWarn()
+                        .addKeyValue("error", String.valueOf(read.cause()))
+                        .log("cursors_ignored");
             }
             return Future.succeededFuture();
         });
@@ -97,39 +97,10 @@ final class Cursors {
     private Future<Void> write(CursorFile to, WorkerExecutor worker) {
         return worker.<Void>executeBlocking(
                         () -> {
-                            to.write(cursors);
+                            to.save(cursors);
                             return null;
                         },
                         true)
-                .transform(written -> {
-                    if (written.succeeded()) {
-                        failing.set(false);
-                    } else {
-                        changed.set(true);
-                        if (!failing.getAndSet(true)) {
-                            warn("cursors_unwritable", written.cause());
-                        }
-                    }
-                    return Future.succeededFuture();
-                });
-    }
-
-    /** Saves them, and lets other agents write. Never fails. To be called from one context only, and last. */
-    Future<Void> close(WorkerExecutor worker) {
-        CursorFile closing = file;
-        return closing == null
-                ? Future.succeededFuture()
-                : save(worker)
-                        .compose(saved -> worker.<Void>executeBlocking(
-                                () -> {
-                                    closing.close();
-                                    return null;
-                                },
-                                true))
-                        .otherwiseEmpty();
-    }
-
-    private static void warn(String event, Throwable cause) {
-        logger.atWarn().addKeyValue("error", String.valueOf(cause)).log(event);
+                .otherwiseEmpty();
     }
 }

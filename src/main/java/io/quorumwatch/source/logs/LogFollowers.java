@@ -91,7 +91,7 @@ public final class LogFollowers extends VerticleBase {
         WorkerExecutor disk = writer;
         return disk == null
                 ? Future.succeededFuture()
-                : cursors.close(disk)
+                : cursors.save(disk)
                         .timeout(LONGEST_SAVE_SECONDS, TimeUnit.SECONDS)
                         .transform(closed -> disk.close());
     }

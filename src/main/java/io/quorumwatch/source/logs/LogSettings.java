@@ -1,6 +1,6 @@
 package io.quorumwatch.source.logs;
 
-import java.nio.file.Path;
+import io.quorumwatch.disk.StateDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param cursors the directory in which cursors survive a restart; null keeps them in memory only
  * @param journalProgram the path or name of {@code journalctl}
  */
-public record LogSettings(@Nullable Path cursors, String journalProgram) {
+public record LogSettings(@Nullable StateDirectory cursors, String journalProgram) {
 
     /** With the {@code journalctl} of this machine. */
-    public static LogSettings in(@Nullable Path cursors) {
+    public static LogSettings in(@Nullable StateDirectory cursors) {
         return new LogSettings(cursors, "journalctl");
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.rpc;
 
+import io.quorumwatch.disk.StateFile;
 import io.quorumwatch.internal.Gzip;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Context;
@@ -59,7 +60,7 @@ public final class CheckpointExchange {
         }
         return context.executeBlocking(() -> {
             try {
-                session.restore(Gzip.decompress(checkpoint.getBytes(), CheckpointFile.MAX_BYTES));
+                session.restore(Gzip.decompress(checkpoint.getBytes(), StateFile.MAX_BYTES));
                 return true;
             } catch (IOException e) {
                 logger.atWarn()

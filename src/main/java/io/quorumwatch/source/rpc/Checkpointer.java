@@ -1,6 +1,8 @@
 package io.quorumwatch.source.rpc;
 
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.disk.StateFile;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
@@ -29,19 +31,15 @@ public final class Checkpointer {
 
     private final Vertx vertx;
     private final RpcSession session;
-    private final Path path;
-    private final CheckpointFile file;
-    private final AgentClock clock;
+    private final StateFile<byte[]> file;
     private final Alarm next;
     private boolean failing;
     private boolean stopped;
 
-    public Checkpointer(Vertx vertx, RpcSession session, Path path, AgentClock clock) {
+    public Checkpointer(Vertx vertx, RpcSession session, StateDirectory directory, Path path, AgentClock clock) {
         this.vertx = vertx;
         this.session = session;
-        this.path = path;
-        this.clock = clock;
-        file = new CheckpointFile(path);
+        file = directory.file(path.toAbsolutePath().toString(), content -> content);
         next = new Alarm(Timers.of(vertx), clock, this::save);
     }
 
@@ -61,17 +59,15 @@ public final class Checkpointer {
     }
 
     private void restore() {
-
         try {
-            byte[] stored = file.read();
+            byte[] stored = file.read().orElse(null);
             if (stored != null) {
                 session.restore(stored);
             }
         } catch (IOException unreadable) {
-            Path backup = file.preserve(clock.wall());
+            file.markDamaged();
             logger.atError()
-                    .addKeyValue("file", path.toString())
-                    .addKeyValue("kept_as", backup.toString())
+                    .addKeyValue("file", file.path().toString())
                     .addKeyValue("error", DiskTrouble.of(unreadable))
                     .log("checkpoint_unreadable");
             session.checkpointLost();
@@ -93,14 +89,14 @@ public final class Checkpointer {
 
     private int write(Callable<byte[]> snapshot) throws Exception {
         byte[] content = snapshot.call();
-        file.write(content);
+        file.write(() -> content);
         return content.length;
     }
 
     private void report(AsyncResult<Integer> written) {
         if (written.failed() && !failing) {
             logger.atError()
-                    .addKeyValue("file", path.toString())
+                    .addKeyValue("file", file.path().toString())
                     .addKeyValue("error", DiskTrouble.of(written.cause()))
                     .log("checkpoint_write_failed");
         }
@@ -108,16 +104,12 @@ public final class Checkpointer {
         session.checkpointWritten(!failing);
     }
 
-    /** Writes a last checkpoint and releases the file. Never fails. */
+    /** Writes a last checkpoint. Never fails. */
     public Future<Void> stop() {
         stopped = true;
         next.cancel();
         Callable<byte[]> snapshot = session.checkpoint();
-        return vertx.executeBlocking(() -> {
-                    try (file) {
-                        return write(snapshot);
-                    }
-                })
+        return vertx.executeBlocking(() -> write(snapshot))
                 .timeout(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .onComplete(this::report)
                 .<Void>mapEmpty()

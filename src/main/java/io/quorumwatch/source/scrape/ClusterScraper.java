@@ -5,6 +5,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
@@ -30,6 +31,7 @@ final class ClusterScraper extends VerticleBase {
     private final ScrapeObserver observer;
     private @Nullable RpcFollower follower;
     private final CheckpointExchange checkpoints;
+    private final @Nullable StateDirectory state;
     private final IntakePools pools;
     private final ScrapeSettings settings;
     private final ScrapeSchedule schedule;
@@ -46,9 +48,11 @@ final class ClusterScraper extends VerticleBase {
             ScrapeObserver observer,
             IntakePools pools,
             CheckpointExchange checkpoints,
+            @Nullable StateDirectory state,
             ScrapeSettings settings,
             ScrapeSchedule schedule) {
         this.checkpoints = checkpoints;
+        this.state = state;
         this.cluster = cluster;
         this.reader = reader;
         this.publisher = publisher;
@@ -61,7 +65,7 @@ final class ClusterScraper extends VerticleBase {
     @Override
     public Future<?> start() {
         follower = RpcFollower.of(
-                vertx, cluster, reader, settings, schedule.requests().clock());
+                vertx, cluster, reader, state, settings, schedule.requests().clock());
         if (follower == null) {
             return startScraping();
         }

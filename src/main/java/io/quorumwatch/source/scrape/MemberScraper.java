@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
@@ -45,6 +46,7 @@ public final class MemberScraper extends VerticleBase {
     private Future<Void> applied = Future.succeededFuture();
 
     private @Nullable StartQueue adding;
+    private @Nullable StateDirectory state;
 
     /**
      * Scrapes nothing before {@link #apply}.
@@ -81,6 +83,11 @@ public final class MemberScraper extends VerticleBase {
             applied = applied.transform(before -> change(wanted));
             return applied;
         });
+    }
+
+    /** Stores checkpoints there; null keeps them in memory only. Call before deployment. */
+    public void useStateDirectory(@Nullable StateDirectory directory) {
+        state = directory;
     }
 
     /** Gives access to the checkpoints of the scraped clusters. */
@@ -137,6 +144,7 @@ public final class MemberScraper extends VerticleBase {
                     observer,
                     pools,
                     checkpoints,
+                    state,
                     settings,
                     new ScrapeSchedule(Timers.of(vertx), clock, observer::backlog, queue::isPacing));
             return vertx.deployVerticle(scraper)

@@ -5,6 +5,7 @@ import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.source.rpc.AnswerParser;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.source.rpc.Checkpointer;
@@ -63,6 +64,7 @@ final class RpcFollower {
             RpcSession session,
             ClusterConfig cluster,
             LookReader reader,
+            @Nullable StateDirectory state,
             ScrapeSettings settings,
             AgentClock clock) {
         this.session = session;
@@ -70,7 +72,7 @@ final class RpcFollower {
         this.clock = clock;
         coordinator = new RpcCoordinator(session, settings.keptBytes() > 0, clock);
         Path file = session.checkpointFile();
-        checkpointer = file == null ? null : new Checkpointer(vertx, session, file, clock);
+        checkpointer = file == null || state == null ? null : new Checkpointer(vertx, session, state, file, clock);
         scrapeTimeout = cluster.scrapeTimeout();
         connector = new Connector(vertx, timeout(Lane.HEAD), settings);
         fields = reader.wantedFamilies();
@@ -86,9 +88,14 @@ final class RpcFollower {
 
     /** Returns null if the cluster's profile needs only scrapes. */
     static @Nullable RpcFollower of(
-            Vertx vertx, ClusterConfig cluster, LookReader reader, ScrapeSettings settings, AgentClock clock) {
+            Vertx vertx,
+            ClusterConfig cluster,
+            LookReader reader,
+            @Nullable StateDirectory state,
+            ScrapeSettings settings,
+            AgentClock clock) {
         RpcSession session = reader.rpcSession();
-        return session == null ? null : new RpcFollower(vertx, session, cluster, reader, settings, clock);
+        return session == null ? null : new RpcFollower(vertx, session, cluster, reader, state, settings, clock);
     }
 
     /** Restores the checkpoint of another agent, or else the local one. Scraping must wait for it. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.state.ServiceTimeline;
 import java.io.IOException;
@@ -114,13 +115,12 @@ class StatusHistoryTest {
 
     @Test
     void survivesARestartWithTheDowntimeUnobserved() throws IOException {
-        try (StatusFile file = StatusFile.open(directory, history)) {
-            observe(900, OUTAGE);
-            file.save();
-        }
+
+        observe(900, OUTAGE);
+        new StatusFile(StateDirectories.of(directory), history).save();
         history = new StatusHistory();
         now = now.plusSeconds(1800);
-        StatusFile.open(directory, history).close();
+        new StatusFile(StateDirectories.of(directory), history).restore();
         observe(1);
         observe(1, READY);
 
@@ -129,15 +129,14 @@ class StatusHistoryTest {
 
     @Test
     void availabilitySurvivesARestartWithTheGapUnseen() throws IOException {
-        try (StatusFile file = StatusFile.open(directory, history)) {
-            pass(ServiceTimeline.Kind.DOWN, 60);
-            pass(ServiceTimeline.Kind.SERVING, 100_000);
-            file.save();
-        }
+
+        pass(ServiceTimeline.Kind.DOWN, 60);
+        pass(ServiceTimeline.Kind.SERVING, 100_000);
+        new StatusFile(StateDirectories.of(directory), history).save();
         history = new StatusHistory();
         timeline = ServiceTimeline.EMPTY;
         now = now.plusSeconds(400);
-        StatusFile.open(directory, history).close();
+        new StatusFile(StateDirectories.of(directory), history).restore();
         pass(ServiceTimeline.Kind.DOWN, 1000);
 
         assertThat(history.uptime("acme", Duration.ofDays(1), now))
@@ -150,7 +149,7 @@ class StatusHistoryTest {
     void opensAFileWithoutAvailability() throws IOException {
         Path file = store("{\"format_version\":1,\"newest_interval\":%s,\"clusters\":{\"acme\":%s}}"
                 .formatted(now.getEpochSecond() / 900, Collections.nCopies(StatusCounters.LENGTH, 1)));
-        StatusFile.open(directory, history).close();
+        new StatusFile(StateDirectories.of(directory), history).restore();
         observe(1, READY);
 
         assertThat(file).exists();
@@ -163,16 +162,19 @@ class StatusHistoryTest {
     void movesADamagedFileAside(String content) throws IOException {
         Path file = store(content);
 
-        StatusFile.open(directory, history).close();
+        new StatusFile(StateDirectories.of(directory), history).restore();
 
-        assertThat(file.resolveSibling("status.json.damaged")).hasContent(content);
+        assertThat(StateDirectories.of(directory).damagedFiles())
+                .singleElement()
+                .satisfies(copy -> assertThat(copy).isNotEqualTo(file).hasContent(content));
     }
 
     @Test
     void leavesTheFileOfANewerReleaseUnchanged() throws IOException {
         Path file = store("{\"format_version\":2}");
 
-        assertThatThrownBy(() -> StatusFile.open(directory, history)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> new StatusFile(StateDirectories.of(directory), history).restore())
+                .isInstanceOf(IOException.class);
         assertThat(file).hasContent("{\"format_version\":2}");
     }
 

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,11 +77,13 @@ class IncidentActivityTest {
     void aDamagedFileIsMovedAsideAndReplaced(String content) throws IOException {
         Path file = store(content);
         activity.acknowledge(incident(0, "m0"), "ann", "disk", START);
-        new ActivityFile(directory).sync(activity);
+        new ActivityFile(StateDirectories.of(directory), activity).sync();
         IncidentActivity restored = new IncidentActivity();
-        new ActivityFile(directory).sync(restored);
+        new ActivityFile(StateDirectories.of(directory), restored).sync();
 
-        assertThat(file.resolveSibling("activity.json.damaged")).hasContent(content);
+        assertThat(StateDirectories.of(directory).damagedFiles())
+                .singleElement()
+                .satisfies(copy -> assertThat(copy).isNotEqualTo(file).hasContent(content));
         assertThat(restored.snapshot()).isEqualTo(activity.snapshot());
     }
 
@@ -89,7 +92,8 @@ class IncidentActivityTest {
         Path file = store("{\"format_version\":2}");
         activity.add(sent("kv-1", 0));
 
-        assertThatThrownBy(() -> new ActivityFile(directory).sync(activity)).hasMessageContaining("format version 2");
+        assertThatThrownBy(() -> new ActivityFile(StateDirectories.of(directory), activity).sync())
+                .hasMessageContaining("format version 2");
         assertThat(file).hasContent("{\"format_version\":2}");
     }
 

@@ -3,6 +3,7 @@ package io.quorumwatch.incident.journal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,6 +45,7 @@ class JournalFormatTest {
     }
 
     private JournalWriter open() throws IOException {
-        return new JournalWriter(directory, "agent", true, JournalWriter.FILE_BYTES, Memories.START);
+        return new JournalWriter(
+                StateDirectories.of(directory), "agent", true, JournalWriter.FILE_BYTES, Memories.START);
     }
 }

@@ -4,6 +4,7 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
@@ -34,7 +35,7 @@ class JournalVertxTest {
 
     private Journal journal(Path where) {
         return new Journal(
-                where,
+                StateDirectories.of(where),
                 "watcher-1",
                 new Journal.Listener() {
                     @Override

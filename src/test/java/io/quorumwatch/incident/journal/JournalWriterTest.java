@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.disk.StateDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +32,7 @@ class JournalWriterTest {
     private Path directory;
 
     private JournalWriter start(Instant now) throws IOException {
-        return new JournalWriter(directory, "watcher-1", true, FILE_BYTES, now);
+        return new JournalWriter(StateDirectories.of(directory), "watcher-1", true, FILE_BYTES, now);
     }
 
     /** An agent that finds a member down and then ends. */
@@ -217,7 +219,8 @@ class JournalWriterTest {
     void twoAgentsDoNotWriteOneJournal() throws Exception {
         try (JournalWriter first = start(START)) {
             assertThat(first.remembered().clusters()).isEmpty();
-            assertThatThrownBy(() -> start(START))
+            assertThatThrownBy(() ->
+                            new JournalWriter(new StateDirectory(directory), "watcher-2", true, FILE_BYTES, START))
                     .isInstanceOf(IOException.class)
                     .hasMessageContaining("another agent");
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.MemberReport.Listed;
@@ -27,7 +28,8 @@ class ReleasedRostersTest {
         Path release = RELEASE.resolveSibling("72312fcd");
         ClusterConfig cluster = cluster(release, name);
 
-        Roster.State stored = new RosterStore(release).load(RosterStore.key(cluster), RosterStore.stableKey(cluster));
+        Roster.State stored = new RosterStore(StateDirectories.of(release))
+                .load(RosterStore.key(cluster), RosterStore.stableKey(cluster));
 
         assertThat(stored.failures())
                 .extracting(failure -> failure.voter().name(), Losses.Failure::votes)
@@ -43,7 +45,8 @@ class ReleasedRostersTest {
     void restoresAVoterThatNoSourceReturns(String name, String voter) {
         ClusterConfig cluster = cluster(RELEASE, name);
 
-        Roster.State stored = new RosterStore(RELEASE).load(RosterStore.key(cluster), RosterStore.stableKey(cluster));
+        Roster.State stored = new RosterStore(StateDirectories.of(RELEASE))
+                .load(RosterStore.key(cluster), RosterStore.stableKey(cluster));
         Roster roster = new Roster();
         roster.restore(stored, Objects.requireNonNull(cluster.discover()));
         Found found = roster.resolve(cluster, MemberLists.terms(Profiles.load(), cluster), List.of());

@@ -7,6 +7,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
@@ -119,10 +120,11 @@ class RosterTest {
     }
 
     private void restartAgent() {
-        var unused = new RosterStore(journal).save(RosterStore.key(cluster), roster.state());
+        var unused = new RosterStore(StateDirectories.of(journal)).save(RosterStore.key(cluster), roster.state());
         roster = new Roster();
         roster.restore(
-                new RosterStore(journal).load(RosterStore.key(cluster)), Objects.requireNonNull(cluster.discover()));
+                new RosterStore(StateDirectories.of(journal)).load(RosterStore.key(cluster)),
+                Objects.requireNonNull(cluster.discover()));
     }
 
     private void discoverByDns(String more) {
@@ -275,9 +277,9 @@ class RosterTest {
         ClusterConfig after = cluster(keys.replace("PORT", "2"));
         ClusterConfig other =
                 cluster(keys.replace("PORT", "1").replace(": a,", ": b,").replace("0.1:", "0.2:"));
-        var unused = new RosterStore(journal).save(RosterStore.stableKey(before), roster.state());
+        var unused = new RosterStore(StateDirectories.of(journal)).save(RosterStore.stableKey(before), roster.state());
 
-        RosterStore store = new RosterStore(journal);
+        RosterStore store = new RosterStore(StateDirectories.of(journal));
         assertThat(store.load(RosterStore.key(after), RosterStore.stableKey(after)))
                 .isEqualTo(roster.state());
         assertThat(store.load(RosterStore.key(other), RosterStore.stableKey(other)))
@@ -413,10 +415,11 @@ class RosterTest {
         dieAndLeaveDns(2, 3);
         cluster = cluster(keys);
         String key = RosterStore.key(cluster);
-        var unused = new RosterStore(journal)
+        var unused = new RosterStore(StateDirectories.of(journal))
                 .receive(RosterStore.encode(Map.of(key, roster.state())), authenticated, Set.of());
         roster = new Roster();
-        roster.restore(new RosterStore(journal).load(key), Objects.requireNonNull(cluster.discover()));
+        roster.restore(
+                new RosterStore(StateDirectories.of(journal)).load(key), Objects.requireNonNull(cluster.discover()));
         assertThat(String.join(" ", resolve())).isEqualTo(watched);
     }
 
@@ -437,7 +440,8 @@ class RosterTest {
         cluster = cluster(DNS);
         Path fixture = Path.of("src/test/resources/stored/rosters-1");
         roster.restore(
-                new RosterStore(fixture).load(RosterStore.key(cluster)), Objects.requireNonNull(cluster.discover()));
+                new RosterStore(StateDirectories.of(fixture)).load(RosterStore.key(cluster)),
+                Objects.requireNonNull(cluster.discover()));
         assertThat(resolve()).containsExactly("m1", "m2", "m3");
     }
 
@@ -452,7 +456,7 @@ class RosterTest {
     void replacesADamagedFileButNotANewerOne(String content, boolean kept) throws IOException {
         Path file = Files.writeString(
                 Files.createDirectory(journal.resolve("rosters")).resolve("a.json"), content);
-        RosterStore store = new RosterStore(journal);
+        RosterStore store = new RosterStore(StateDirectories.of(journal));
         assertThat(store.load("a")).isEqualTo(Roster.State.EMPTY);
         var unused = scrape();
         assertThat(store.save("a", roster.state())).isTrue();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.MemberConfig.LogSource;
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,10 +24,9 @@ class CursorFileTest {
                 directory.resolve("cursors.json"), "{\"kv/m gateway {unit=u, url=" + url + "}\":\"c1\"}");
         String key = MemberLog.cursorKey("kv", "m", new LogSource("gateway", Map.of("unit", "u", "url", url)));
 
-        try (CursorFile file = new CursorFile(directory)) {
-            file.write(file.read());
-            assertThat(file.read()).isEqualTo(Map.of(key, "c1"));
-        }
+        CursorFile file = new CursorFile(StateDirectories.of(directory));
+        file.save(file.read());
+        assertThat(file.read()).isEqualTo(Map.of(key, "c1"));
         assertThat(path).content().contains("\"format_version\":\"1\"").doesNotContain("hunter2");
     }
 
@@ -35,10 +35,10 @@ class CursorFileTest {
         String newer = "{\"cursors\":[],\"format_version\":2}";
         Path path = Files.writeString(directory.resolve("cursors.json"), newer);
 
-        try (CursorFile file = new CursorFile(directory)) {
-            assertThatThrownBy(file::read).hasMessageContaining("has format version 2");
-            assertThatThrownBy(() -> file.write(Map.of("log", "c1"))).hasMessageContaining("has format version 2");
-        }
+        CursorFile file = new CursorFile(StateDirectories.of(directory));
+        assertThatThrownBy(file::read).hasMessageContaining("has format version 2");
+        file.save(Map.of("log", "c1"));
+        assertThat(StateDirectories.of(directory).saveError()).contains("has format version 2");
         assertThat(path).hasContent(newer);
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.source.logs;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -31,7 +32,7 @@ class CursorsVertxTest {
         WorkerExecutor disk = vertx.createSharedWorkerExecutor("disk", 1);
         CountDownLatch diskIsFree = new CountDownLatch(1);
         Future<Boolean> busy = disk.executeBlocking(() -> diskIsFree.await(Waiting.SECONDS, TimeUnit.SECONDS), false);
-        Cursors cursors = new Cursors(directory);
+        Cursors cursors = new Cursors(StateDirectories.of(directory));
         cursors.put("a log", "7");
 
         Future<Void> onceASecond = cursors.save(disk);
@@ -40,28 +41,8 @@ class CursorsVertxTest {
         assertThat(atTheEnd.isComplete()).as("while the disk is busy").isFalse();
         diskIsFree.countDown();
         await(atTheEnd);
-        assertThat(new CursorFile(directory).read()).containsEntry("a log", "7");
+        assertThat(new CursorFile(StateDirectories.of(directory)).read()).containsEntry("a log", "7");
         assertThat(onceASecond.succeeded()).isTrue();
         assertThat(busy.succeeded()).isTrue();
-    }
-
-    @Test
-    void twoAgentsDoNotOverwriteEachOther() throws Exception {
-        WorkerExecutor disk = vertx.createSharedWorkerExecutor("disk", 1);
-        Cursors first = new Cursors(directory);
-        first.put("a log", "7");
-        await(first.save(disk));
-        Cursors second = new Cursors(directory);
-        await(second.load(disk));
-        assertThat(second.get("a log")).isEqualTo("7");
-
-        second.put("another log", "8");
-        await(second.save(disk));
-        assertThat(new CursorFile(directory).read()).containsOnlyKeys("a log");
-
-        await(first.close(disk));
-        await(second.save(disk));
-        assertThat(new CursorFile(directory).read()).containsEntry("a log", "7").containsEntry("another log", "8");
-        await(second.close(disk));
     }
 }

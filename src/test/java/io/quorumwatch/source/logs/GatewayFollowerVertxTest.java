@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.MemberConfig.LogSource;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.vertx.core.Vertx;
@@ -55,7 +56,7 @@ class GatewayFollowerVertxTest {
     }
 
     private LogSettings settings() {
-        return LogSettings.in(directory);
+        return LogSettings.in(StateDirectories.of(directory));
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.disk.StateDirectories;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,7 +41,7 @@ class JournalFollowerVertxTest {
                 "#!/bin/sh\ncd '" + directory + "'\necho \"$*\" >>asked\nruns=$(wc -l <asked)\n" + script);
         assertThat(Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x")))
                 .isEqualTo(program);
-        return new LogSettings(directory.resolve("cursors"), program.toString());
+        return new LogSettings(StateDirectories.of(directory.resolve("cursors")), program.toString());
     }
 
     private List<String> asked() throws IOException {

@@ -3,6 +3,7 @@ package io.quorumwatch.source.logs;
 import static io.quorumwatch.source.logs.Following.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.disk.StateDirectories;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ class LogFollowersVertxTest {
     void files() throws IOException {
         log = Files.writeString(directory.resolve("s1.log"), "old\n");
         other = Files.writeString(directory.resolve("s2.log"), "old\n");
-        settings = LogSettings.in(directory.resolve("journal"));
+        settings = LogSettings.in(StateDirectories.of(directory.resolve("journal")));
     }
 
     @AfterEach

@@ -4,6 +4,7 @@ import static io.quorumwatch.source.logs.Following.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.FreePorts;
@@ -79,7 +80,7 @@ class RealJournalIT {
                         + Programs.require("journalctl") + "' --directory='" + journal + "' \"$@\"\n");
         assertThat(Files.setPosixFilePermissions(program, PosixFilePermissions.fromString("rwxr-xr-x")))
                 .isEqualTo(program);
-        LogSettings settings = new LogSettings(directory.resolve("cursors"), program.toString());
+        LogSettings settings = new LogSettings(StateDirectories.of(directory.resolve("cursors")), program.toString());
         follow(settings, member("s1", "journal", Map.of("unit", "zip@acme")));
     }
 
@@ -100,7 +101,9 @@ class RealJournalIT {
             assertThat(gateway.awaitLine("that it listens", Waiting.LIMIT, line -> line.contains("Listening")))
                     .isNotBlank();
             String url = "http://127.0.0.1:" + port + "/entries";
-            follow(LogSettings.in(directory), member("s1", "gateway", Map.of("url", url, "unit", "zip@acme")));
+            follow(
+                    LogSettings.in(StateDirectories.of(directory)),
+                    member("s1", "gateway", Map.of("url", url, "unit", "zip@acme")));
         }
     }
 

@@ -2,6 +2,7 @@ package io.quorumwatch.source.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,10 +16,9 @@ class ReleasedCursorsTest {
     void readsTheCursorsThatTheReleaseWrote(@TempDir Path directory) throws IOException {
         Files.copy(Path.of("src/test/resources/released/journal/cursors.json"), directory.resolve("cursors.json"));
 
-        try (CursorFile cursors = new CursorFile(directory)) {
-            assertThat(cursors.read())
-                    .isEqualTo(Map.of(
-                            "committee/server-1 file {path=server-1.log}", "50 50 9aab9e76 (dev=fe00,ino=10265312)"));
-        }
+        CursorFile cursors = new CursorFile(StateDirectories.of(directory));
+        assertThat(cursors.read())
+                .isEqualTo(Map.of(
+                        "committee/server-1 file {path=server-1.log}", "50 50 9aab9e76 (dev=fe00,ino=10265312)"));
     }
 }

@@ -94,6 +94,7 @@ class WorkCountVertxTest {
                 (scrape, bytes, took) -> {},
                 new IntakePools(ScrapeFixture.SETTINGS),
                 new CheckpointExchange(),
+                null,
                 ScrapeFixture.SETTINGS,
                 new ScrapeSchedule(this::setTimer, time, () -> Duration.ZERO, () -> false))));
     }

@@ -1,0 +1,70 @@
+package io.quorumwatch.wiring;
+
+import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.OnContext;
+import io.quorumwatch.time.PollLoop;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Retries the state directory's failed saves and reports its problems. Stops after all stores, and then releases the lock. */
+final class StateKeeper extends VerticleBase {
+
+    private static final Duration INTERVAL = Duration.ofSeconds(2);
+    private static final long STOP_TIMEOUT_SECONDS = 2;
+
+    private final @Nullable StateDirectory directory;
+    private final AgentClock clock;
+    private @Nullable PollLoop loop;
+
+    StateKeeper(@Nullable StateDirectory directory, AgentClock clock) {
+        this.directory = directory;
+        this.clock = clock;
+    }
+
+    /** Call once the health aggregator has started. */
+    Future<Void> reportTo(SelfReport report) {
+        return OnContext.run(context, () -> {
+            StateDirectory state = directory;
+            if (state != null) {
+                loop = new PollLoop(Timers.of(vertx), clock, INTERVAL, tick -> check(state, report));
+                loop.start(Duration.ZERO);
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    private Future<?> check(StateDirectory state, SelfReport report) {
+        return vertx.executeBlocking(
+                        () -> {
+                            state.retry();
+                            return state.damagedFiles();
+                        },
+                        false)
+                .onSuccess(damaged -> report.stateFiles(state.saveError(), damaged));
+    }
+
+    @Override
+    public Future<?> stop() {
+        if (loop != null) {
+            loop.stop();
+        }
+        StateDirectory state = directory;
+        return state == null
+                ? Future.succeededFuture()
+                : vertx.executeBlocking(
+                                () -> {
+                                    try (state) {
+                                        state.retry();
+                                        return null;
+                                    }
+                                },
+                                false)
+                        .timeout(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                        .otherwiseEmpty();
+    }
+}
