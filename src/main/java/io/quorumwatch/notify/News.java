@@ -41,9 +41,8 @@ record News(Set<String> current, Set<String> latest, List<String> earlier) {
 
     /** Within a maintenance window, only the severity and the withdrawal of a step can be news. */
     News silenced() {
-        Predicate<String> followed = key -> Statement.kindOf(key) == Statement.SEVERITY
-                || Statement.kindOf(key) == Statement.DISRUPTIVE_STEP
-                || Statement.kindOf(key) == Statement.ADVICE;
+        Predicate<String> followed = key ->
+                Statement.kindOf(key) == Statement.SEVERITY || Statement.kindOf(key) == Statement.DISRUPTIVE_STEP;
         return with(
                 Stream.concat(current.stream().filter(followed), latest.stream().filter(followed.negate()))
                         .collect(Collectors.toSet()));

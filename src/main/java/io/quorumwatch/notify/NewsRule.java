@@ -15,7 +15,9 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +26,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <table>
  * <caption>How long a difference must last</caption>
- * <tr><td>No wait<td>A page, a higher severity, a page's first outage or cause, the withdrawal of a destructive step, a resolution
- * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, another failed member
- * <tr><td>{@link #CONFIRMATION}<td>Service returns or is in doubt, a lower severity, a condition without a proven cause, a page's new step
- * <tr><td>{@link #STABILITY}<td>A warning's new step, lost sight of an outage, a fault that has ended, a recent failure that returns
+ * <tr><td>No wait<td>A page, a higher severity, a page's first outage, cause or action, the withdrawal of a destructive step, a resolution
+ * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, failed member, action or risk to data
+ * <tr><td>{@link #CONFIRMATION}<td>Service returns or is in doubt, a lower severity, a condition without a proven cause
+ * <tr><td>{@link #STABILITY}<td>Lost sight of an outage, a fault that has ended, a recent failure or action that returns
  * </table>
  *
- * <p>A new guess, or a symptom that comes or goes, is no news.
+ * <p>A new guess, or a symptom that comes or goes, is no news. For a person, neither is another diagnosis or inspection, unless it comes so
+ * {@linkplain #LATER_FAULT late} that it is another fault.
  *
  * @param everyChange whether the receiver gets every change at once, because it groups and delays them by itself
  * @param forPeople whether the receiver shows only the short message
@@ -50,6 +53,12 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
     /** An outage that lasts has paged by then. */
     static final Duration OUTAGE_PAGE_WITHIN = Duration.ofSeconds(15);
 
+    /** A fault's symptoms have fired by then. A standing warning must not hide what begins later. */
+    static final Duration LATER_FAULT = Duration.ofMinutes(10);
+
+    /** What 0.6.0 stated for a person's step, in place of its actions. */
+    private static final String RELEASED_ADVICE = "ADVICE:";
+
     private static final String CHANGED = Statement.CHANGED.key("");
 
     /**
@@ -64,13 +73,12 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
         if (previous != null && !known.hasStatements() && (previous.revision() > 0 || silenced)) {
             // An earlier release or another agent sent the alert, and left only its content.
             known = News.NONE
-                    .with(Statement.madeBy(previous.content(), previous.content(), context.conditions()))
+                    .with(madeBy(previous.content(), previous.content(), Set.of(), context))
                     .sent();
+        } else if (previous != null && known.latest().stream().anyMatch(key -> key.startsWith(RELEASED_ADVICE))) {
+            known = withActions(known, madeBy(previous.content(), previous.content(), Set.of(), context));
         }
-        Set<String> keys = new HashSet<>(Statement.madeBy(content, incident, context.conditions()));
-        if (forPeople) {
-            keys.addAll(context.conditions().summarize(content, Statement::advisedBy, Set::<String>of));
-        }
+        Set<String> keys = madeBy(content, incident, known.latest(), context);
         if (!absenceGrace.isZero()) {
             keys.addAll(new RoutineWork(content, incident, context.absences()).statements(keys));
         }
@@ -80,6 +88,25 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
         News news = silenced || blinded ? known.with(keys).silenced() : known.with(keys);
         boolean changed = known.current().contains(CHANGED) || (previous != null && mustResend(previous, next));
         return changed ? news.adding(CHANGED) : news;
+    }
+
+    private Set<String> madeBy(Incident content, Incident incident, Set<String> known, ClusterContext context) {
+        Set<String> made = Statement.madeBy(content, incident, context.conditions());
+        return new HashSet<>(
+                forPeople
+                        ? context.conditions()
+                                .summarize(content, summary -> StepStatements.of(summary, made, known), () -> made)
+                        : made);
+    }
+
+    /** Takes the step and the risks to data of a stored alert as sent, so that an upgrade repeats no message. */
+    private static News withActions(News stored, Set<String> made) {
+        Predicate<String> added = key -> StepStatements.isOfStep(key) || Statement.kindOf(key) == Statement.DATA;
+        Set<String> latest = Stream.concat(
+                        stored.latest().stream().filter(key -> Statement.kindOf(key) != null && !added.test(key)),
+                        made.stream().filter(added))
+                .collect(Collectors.toSet());
+        return new News(stored.current(), latest, stored.earlier());
     }
 
     private boolean mustResend(Alert previous, Alert next) {
@@ -111,10 +138,12 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
     Map<String, Duration> waits(Alert alert) {
         News news = alert.news();
         Map<String, Duration> waits = new HashMap<>();
-        boolean sameAdvice = news.stillSays(Statement.ADVICE);
+        boolean knowsFault = forPeople
+                && !news.latest().isEmpty()
+                && alert.content().at().isBefore(alert.firedAt().plus(LATER_FAULT));
         for (String key : news.differences()) {
             Statement kind = Statement.kindOf(key);
-            if (kind != null && !(sameAdvice && Statement.OF_DIAGNOSIS.contains(kind))) {
+            if (kind != null && !(knowsFault && Statement.OF_DIAGNOSIS.contains(kind))) {
                 waits.compute(
                         key,
                         (same, none) ->
@@ -151,10 +180,15 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
                 }
                 yield first ? null : pages && !news.lastSaid(Statement.CAUSE) ? Duration.ZERO : GATHERING;
             }
-            case MEMBER -> first ? null : returns ? STABILITY : GATHERING;
+            case MEMBER, DATA -> first ? null : returns ? STABILITY : GATHERING;
             case UNEXPLAINED -> first ? null : returns ? STABILITY : CONFIRMATION;
-            case STEP -> first ? null : pages && !returns ? CONFIRMATION : STABILITY;
-            case DISRUPTIVE_STEP, ADVICE, ROUTINE -> null;
+            case ACTION -> {
+                if (first || returns) {
+                    yield first ? null : STABILITY;
+                }
+                yield pages && !news.lastSaid(Statement.ACTION) ? Duration.ZERO : GATHERING;
+            }
+            case DISRUPTIVE_STEP, FIRST_STEP, ROUTINE -> null;
         };
     }
 
@@ -174,7 +208,7 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
             case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? STABILITY : CONFIRMATION;
             case SEVERITY, PAGE, NOT_PROVEN -> CONFIRMATION;
             case CAUSE, MEMBER, UNEXPLAINED -> STABILITY;
-            case CHANGED, ABSENT_AGAIN, LINGERING, ADVICE, STEP, ROUTINE -> null;
+            case CHANGED, ABSENT_AGAIN, LINGERING, FIRST_STEP, ACTION, DATA, ROUTINE -> null;
         };
     }
 

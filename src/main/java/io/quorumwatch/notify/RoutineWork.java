@@ -115,6 +115,11 @@ final class RoutineWork {
                 }
             }
         }
+        if (content.conditions().stream().allMatch(this::isRoutine)) {
+            made.stream()
+                    .filter(key -> Statement.kindOf(key) == Statement.ACTION)
+                    .forEach(routine::add);
+        }
         // A member is known to fail a moment before its condition fires, and a moment after that has ended.
         made.stream().filter(key -> Statement.kindOf(key) == Statement.MEMBER).forEach(routine::add);
         routine.removeAll(other);

@@ -10,7 +10,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.health.restart.RestartObstacle;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
-import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.state.Serving;
 import java.util.EnumSet;
 import java.util.List;
@@ -41,10 +40,12 @@ enum Statement {
     UNEXPLAINED,
     /** This step stops a member that serves, or can lose data. */
     DISRUPTIVE_STEP,
-    /** A person's message has this step and these further faults. While it does, no change of the diagnosis is news. */
-    ADVICE,
-    /** A person's message gives this step for a proven cause. */
-    STEP,
+    /** A person's message gives the step of this cause. */
+    FIRST_STEP,
+    /** A person's message asks for this action, which is more than an inspection. */
+    ACTION,
+    /** A person's message reports this risk to data. */
+    DATA,
     /** This member is down, and was also down a short while ago. */
     ABSENT_AGAIN,
     /** This symptom of an absence is still there although every member is back. */
@@ -57,9 +58,8 @@ enum Statement {
     private static final Map<String, Statement> BY_NAME =
             Stream.of(values()).collect(Collectors.toUnmodifiableMap(Statement::name, kind -> kind));
 
-    /** The kinds that reach a person only through the {@link #ADVICE}. */
-    static final Set<Statement> OF_DIAGNOSIS =
-            Set.of(CAUSE, UNEXPLAINED, DISRUPTIVE_STEP, STEP, LINGERING, ABSENT_AGAIN);
+    /** The kinds that only explain a fault, and so change nothing in the work of a person who knows of it. */
+    static final Set<Statement> OF_DIAGNOSIS = Set.of(CAUSE, UNEXPLAINED, LINGERING, ABSENT_AGAIN);
 
     /** The figures in a step vary while the step stays the same. */
     private static final Pattern FIGURE = Pattern.compile("(?<= )\\d[\\d.]*");
@@ -100,17 +100,6 @@ enum Statement {
         }
         keys.addAll(lookup.summarize(content, summary -> aboutCauses(summary, lookup), Set::of));
         return keys;
-    }
-
-    /** Returns the keys of what a person's message advises. */
-    static Set<String> advisedBy(IncidentSummary summary) {
-        MessageComposer message = new MessageComposer(summary);
-        RankedCause cause = message.urgentCause();
-        String step = fingerprint(message.step());
-        String advice = ADVICE.key(fingerprint(message.step() + message.notableFaults()));
-        return cause.proven() && !cause.recovered() && cause.firstStep() != null
-                ? Set.of(advice, STEP.key(step))
-                : Set.of(advice);
     }
 
     private static String fingerprint(String step) {

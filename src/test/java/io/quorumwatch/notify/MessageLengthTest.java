@@ -32,8 +32,10 @@ class MessageLengthTest {
                     .toList();
         }
 
+        /** The step does not count: every message repeats it, so that the latest one is enough to act on. */
         boolean mostlyRepeats() {
-            return 2 * words(sentences().stream().filter(previous::contains)) > words(sentences().stream());
+            List<String> facts = new Sent(text.replaceAll("\nNext: .*", ""), previous).sentences();
+            return 2 * words(facts.stream().filter(previous::contains)) > words(facts.stream());
         }
     }
 

@@ -57,7 +57,7 @@ class NewsTest {
                         "kv is serving, but m2 stopped. 2 of 3 voters are up, so one more failure would lose quorum.",
                         "kv is down: m1 and m2 stopped. 1 of 3 voters is up, so there is no quorum.",
                         "kv is serving again after 3 min 5 s, but m2 stopped. 2 of 3 voters are up, so one more failure would lose quorum.",
-                        "kv has recovered. It was down for 3 min 5 s, and degraded for 5 min. Cause: m2 was unreachable.");
+                        "kv has recovered. It was down for 3 min 5 s, and degraded for 5 min. m2 was unreachable.");
         assertThat(world.slack.news()).containsExactly("kv warning", "kv page", "kv warning", "kv resolved");
         assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
         assertThat(world.webhook.last().json().getJsonObject("durations").getLong("down_ms"))
@@ -73,7 +73,7 @@ class NewsTest {
 
         assertThat(world.slack.messages.get(0).json().encode()).contains("no quorum", "Start it.");
         assertThat(world.slack.last().json().encode())
-                .contains("Updated (page): kv is down", "The step is unchanged.")
+                .contains("Updated (page): kv is down", "Start it.")
                 .doesNotContain("no quorum");
     }
 
@@ -190,13 +190,13 @@ class NewsTest {
     }
 
     @Test
-    void aWarningThatBecomesAPageSaysOnlyThat() {
+    void aWarningThatBecomesAPageSaysSoAndKeepsItsStep() {
         publish(Severity.WARNING, Service.SERVING, "m2");
         world.advance(200);
         publish(Severity.PAGE, Service.SERVING, "m2");
         world.advance(2);
 
-        assertThat(world.slack.last().json().encode()).contains("Updated (page)", "severity rose", "step is unchanged");
+        assertThat(world.slack.last().json().encode()).contains("Updated (page)", "severity rose", "Next: Start it.");
     }
 
     @Test

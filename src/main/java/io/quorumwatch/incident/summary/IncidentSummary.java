@@ -260,38 +260,23 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     String past() {
         RankedCause first = cause();
         if (!first.proven() || first.headline() == null) {
-            // The downtime says more, and a symptom of the outage would contradict "is serving".
-            return durations().downMs() > 0 ? "" : pastSymptom();
+            return pastSymptom();
         }
         // The headline of a cause that is a condition may have no past tense.
         return (first.explains().contains(first.cause()) ? "The alert was: " : "Earlier, ")
                 + new Observations(this).headline(first) + ".";
     }
 
-    private String pastSymptom() {
+    /** Empty after an outage: the downtime says more, and any one of its symptoms would be taken for the cause. */
+    String pastSymptom() {
+        if (durations().downMs() > 0) {
+            return "";
+        }
         return incident.conditions().stream()
                 .map(IncidentCondition::condition)
                 .min(Comparator.comparing(Condition.CLUSTER_NOT_READY.key()::equals))
                 .map(key -> "The alert was: " + describe(key, incident.conditions()) + ".")
                 .orElse("");
-    }
-
-    /** What a resolved incident was about. */
-    String pastFault() {
-        return provenCause().isEmpty() ? pastSymptom() : "Cause: " + provenCause() + ".";
-    }
-
-    private String provenCause() {
-        RankedCause first = incident.firstCause();
-        return incident.causes().stream()
-                .filter(each -> first.proven()
-                        && each.proven()
-                        && !each.alternative()
-                        && each.cause().equals(first.cause()))
-                .filter(each -> each.headline() != null)
-                .map(new Observations(this)::headline)
-                .distinct()
-                .collect(Collectors.joining(", and "));
     }
 
     Service service() {

@@ -13,7 +13,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.diagnosis.Cause;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -37,7 +36,8 @@ public final class MessageComposer {
             "election-unsettled",
             "client-requests-failing");
 
-    private static final Duration STILL_ON_SCREEN = Duration.ofMinutes(5);
+    /** New writes end these conditions, but bring back nothing that was lost. */
+    private static final Set<String> LOSSES = Set.of(Condition.HISTORY_LOST.key(), Condition.HISTORY_REWRITTEN.key());
 
     private final IncidentSummary summary;
     private final Incident incident;
@@ -90,8 +90,7 @@ public final class MessageComposer {
     }
 
     /**
-     * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so is a step that
-     * fences, or whose message may have scrolled away.
+     * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so is the step.
      *
      * @param standsAlone whether it starts a thread, and so must leave out nothing
      */
@@ -118,12 +117,7 @@ public final class MessageComposer {
                     + previous.severity().word() + ", and the incident has been open since "
                     + summary.facts().time(incident.openedAt()) + ".");
         }
-        boolean known = !standsAlone
-                && message.step().equals(earlier.step())
-                && !new StepChoice(summary).fences(urgent)
-                && incident.at().isBefore(previous.at().plus(STILL_ON_SCREEN));
-        return new Message(
-                message.title(), facts, known ? "The step is unchanged." : message.step(), message.details());
+        return new Message(message.title(), facts, message.step(), message.details());
     }
 
     /** The cause whose step the message gives. */
@@ -135,12 +129,6 @@ public final class MessageComposer {
     public String step() {
         FirstStep first = urgent.firstStep();
         return first == null ? urgent.next() : first.text();
-    }
-
-    /** The further faults whose change is worth a message. In an outage, only a threat to data is. */
-    public List<String> notableFaults() {
-        Stream<String> others = summary.service() == Service.NOT_SERVING ? Stream.empty() : otherFaults().stream();
-        return Stream.concat(dataConditions(), others).sorted().toList();
     }
 
     /** The faults that the title does not name. None is ever left out, because any of them may be a loss of data. */
@@ -168,9 +156,11 @@ public final class MessageComposer {
                 .toList();
     }
 
-    private Stream<String> dataConditions() {
+    /** The conditions that threaten data now, and losses of data, even once their condition recovers. */
+    public Stream<String> dataConditions() {
         return incident.conditions().stream()
-                .filter(each -> each.firing() && (!each.recovering() || each.severity() == Severity.CRITICAL))
+                .filter(each -> LOSSES.contains(each.condition())
+                        || (each.firing() && (!each.recovering() || each.severity() == Severity.CRITICAL)))
                 .map(IncidentCondition::condition)
                 .filter(summary::threatensData)
                 .distinct();
@@ -341,17 +331,19 @@ public final class MessageComposer {
                 "");
     }
 
+    /** What was observed in a resolved incident. Its cause is only inferred, and stays behind the link. */
     private String pastFaults() {
-        RankedCause first = incident.firstCause();
         List<String> losses = incident.conditions().stream()
                 .map(IncidentCondition::condition)
                 .filter(summary::threatensData)
                 .distinct()
-                .filter(key -> !first.proven() || !summary.isShownBy(first, key))
                 .map(key -> summary.describe(key, incident.conditions()))
-                .filter(loss -> !summary.pastFault().contains(loss))
                 .toList();
-        return summary.pastFault() + (losses.isEmpty() ? "" : " It also reported: " + String.join("; ", losses) + ".");
+        String members = observations.past();
+        if (losses.isEmpty()) {
+            return members.isEmpty() ? summary.pastSymptom() : members;
+        }
+        return (members + " The alert was: " + String.join("; ", losses) + ".").strip();
     }
 
     private static String also(List<String> faults) {

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.Serving;
 import java.util.ArrayList;
@@ -32,6 +33,24 @@ record Observations(IncidentSummary summary) {
             }
         }
         return Objects.requireNonNull(cause.headline());
+    }
+
+    /** What happened to the members in a resolved incident; empty if none restarted or was unreachable. */
+    String past() {
+        List<String> restarted = members(Kind.RESTARTED).stream().distinct().toList();
+        List<String> unreachable = summary.incident().conditions().stream()
+                .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key()))
+                .flatMap(each -> Stream.ofNullable(each.subject()))
+                .filter(member -> !restarted.contains(member))
+                .distinct()
+                .sorted()
+                .toList();
+        String text = Stream.of(
+                        clause(restarted, " restarted", " restarted"),
+                        clause(unreachable, " was unreachable", " were unreachable"))
+                .filter(clause -> !clause.isEmpty())
+                .collect(Collectors.joining(", and "));
+        return text.isEmpty() ? "" : text + ".";
     }
 
     /** What a stated cause cannot have led to: the absence of other members, and in an outage their links. */

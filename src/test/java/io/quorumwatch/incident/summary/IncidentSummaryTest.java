@@ -192,7 +192,7 @@ class IncidentSummaryTest {
 
         assertThat(new IncidentSummary(incident().resolvedAs(Resolution.RECOVERED, START), PLAN).text())
                 .isEqualTo("kv has recovered. It was down for 4 s, was degraded for 1 min 30 s, and could not be seen"
-                        + " for 1 min 15 s. The alert was: a member is down or unreachable.");
+                        + " for 1 min 15 s.");
     }
 
     @Test

@@ -1,0 +1,124 @@
+package io.quorumwatch.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.Durations;
+import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Impact.Service;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Severity;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** After the first message about the failed member m2, a person hears only what changes their work. */
+@Tag("simulation")
+class StepNewsTest {
+
+    private static final List<String> M2 = List.of("m2");
+    private static final FirstStep CHECK_PROCESS =
+            step("Check its process.", Action.of(Action.Kind.INSPECT, M2, Action.Aspect.PROCESS));
+    private static final FirstStep START = step("Start it.", Action.of(Action.Kind.START, M2));
+
+    private final Simulation world = new Simulation(1, "kv");
+    private final Instant openedAt = world.time.wall();
+    private final List<IncidentCondition> conditions =
+            new ArrayList<>(List.of(new IncidentCondition("member-down", "m2", Severity.PAGE, openedAt, true, null)));
+
+    @BeforeEach
+    void sendTheFirstMessage() {
+        publish("member-frozen", CHECK_PROCESS);
+        assertThat(world.slack.messages).hasSize(1);
+    }
+
+    @Test
+    void anotherDiagnosisWithAnotherInspectionIsNoNews() {
+        publish("member-starved", step("Check its CPU.", Action.of(Action.Kind.INSPECT, M2, Action.Aspect.CPU)));
+
+        assertThat(world.slack.messages).hasSize(1);
+    }
+
+    @Test
+    void aNewActionIsNewsButItsWordingIsNot() {
+        publish("member-stopped", START);
+        publish("member-stopped", step("Start m2 again.", Action.of(Action.Kind.START, M2)));
+
+        assertThat(world.slack.messages).hasSize(2);
+        assertThat(world.slack.last().json().encode()).contains("Start it.");
+    }
+
+    @Test
+    void aStepThatARestartedAgentWithholdsForAWhileIsNoNews() {
+        publish("member-stopped", START);
+
+        world.restart(world.agent());
+        publish("member-stopped", null);
+        publish("member-stopped", START);
+
+        assertThat(world.slack.messages).hasSize(2);
+    }
+
+    @Test
+    void aLossOfDataIsNewsAndIsRepeatedWhileItsConditionRecovers() {
+        conditions.add(new IncidentCondition("history-lost", "m2", Severity.PAGE, openedAt, true, null));
+        publish("member-frozen", CHECK_PROCESS);
+        assertThat(world.slack.messages).hasSize(2);
+        assertThat(world.slack.last().json().encode()).contains("without some of its committed data");
+
+        conditions.set(
+                1, new IncidentCondition("history-lost", "m2", Severity.PAGE, openedAt, true, null, false, true));
+        publish("member-stopped", START);
+
+        assertThat(world.slack.messages).hasSize(3);
+        assertThat(world.slack.last().json().encode()).contains("without some of its committed data", "Start it.");
+    }
+
+    private static FirstStep step(String text, Action action) {
+        return new FirstStep(text, false, false, List.of(action), List.of());
+    }
+
+    /** Then waits for longer than any news does. */
+    private void publish(String key, FirstStep step) {
+        RankedCause cause = new RankedCause(
+                key,
+                Likelihood.VERY_LIKELY,
+                M2,
+                List.of(),
+                List.of(),
+                List.of(),
+                "See the procedure.",
+                List.of("member-down"),
+                false,
+                "m2 is away",
+                false,
+                false,
+                List.of(),
+                true,
+                step);
+        world.publish(new Incident(
+                "kv",
+                "kv-1",
+                IncidentState.CHANGED,
+                world.time.wall(),
+                openedAt,
+                null,
+                Severity.PAGE,
+                List.copyOf(conditions),
+                List.of(cause),
+                null,
+                new Impact(Service.SERVING, Map.of("m2", "down"), new Impact.Voters(3, 2, 2)),
+                Durations.ZERO,
+                List.of()));
+        world.advance(130);
+    }
+}
