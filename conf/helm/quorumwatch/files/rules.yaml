@@ -792,7 +792,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: The Elector deregistered an unresponsive node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: the node, as the Elector, deregistered an unresponsive peer{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeForked
         expr: quorumwatch:condition_firing:alerting{condition="node-forked"}

@@ -76,7 +76,7 @@ questions:
     also: [compaction-slow]
     figures: ["{compaction-stopped} revisions not compacted", "a run takes {seconds:compaction-slow}"]
   phases:
-    ask: Are loading, draining and elections done?
+    ask: Are loading, draining and elections on time?
     conditions: [member-booting, lead-change-stuck, primary-elections-failing, leader-absent]
     also: [catch-up-stuck, primary-election-slow]
     figures:
@@ -517,7 +517,7 @@ rules:
     value: {rate: auto-deregistrations, window: 10m}
     above: 0
     when: elector
-    summary: The Elector deregistered an unresponsive node
+    summary: "{member}, as the Elector, deregistered an unresponsive peer"
     description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped.
   # One rebuild is how a gap is repaired.
   local-db-rebuilt:

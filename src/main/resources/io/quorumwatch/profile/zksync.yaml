@@ -123,7 +123,7 @@ rules:
     keep-firing: true
     summary: "{member} is behind the head of the chain"
     description: "It is more than {sync-gap-blocks} blocks behind the highest block that any node reports."
-    blind-spot: "The health check has no block number. Check that the node runs its core component and can reach the main node."
+    blind-spot: "The health check has no block number. Unless the node is still recovering, check that it runs its core component and can reach the main node."
   chain-unavailable:
     concern: member
     for: 30s
