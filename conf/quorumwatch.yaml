@@ -38,8 +38,11 @@ http:
   # Base URL of the links in notifications. Default: the listen address.
   # e.g. external-url: https://quorumwatch.example.org
 
-  # Bearer token for maintenance windows, acknowledgements, restart reservations and backup reports. Without it, the API is read-only.
+  # Token for maintenance windows, acknowledgements, restart reservations and backup reports. Default: none is accepted.
   # e.g. write-token-file: write.token
+
+  # Users of web-config-file who may acknowledge incidents without that token. Default: none.
+  # e.g. acknowledge-users: [ann, bob]
 
 # Shares the clusters with other agents. Off loopback, add tls: {ca-file, cert-file, key-file}. Requires a restart.
 # e.g. fleet: {listen: "127.0.0.1:5701", peers: ["127.0.0.1:5701", "127.0.0.1:5702"], replicas: 2}

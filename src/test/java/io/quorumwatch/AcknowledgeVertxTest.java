@@ -5,6 +5,8 @@ import static io.quorumwatch.EmbeddingHost.awaitComponent;
 import static io.quorumwatch.bus.HealthStatus.AFFECTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import at.favre.lib.crypto.bcrypt.BCrypt;
+import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.custom.WatcherRegistry;
@@ -18,8 +20,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,6 +95,83 @@ class AcknowledgeVertxTest {
     }
 
     @Test
+    void onlyNamedUsersAcknowledgeWithoutTheToken(Vertx vertx) throws Exception {
+        String hash = BCrypt.withDefaults().hashToString(4, "secret".toCharArray());
+        Path web = Files.writeString(
+                directory.resolve("web.yaml"), "basic_auth_users: {ann: '%s', bob: '%s'}".formatted(hash, hash));
+        JsonObject settings = settings("a");
+        settings.getJsonObject("http")
+                .put("web-config-file", web.toString())
+                .put("external-url", "https://ops.example.org:443/qw");
+        AgentConfig byDefault = new AgentOptions(settings).load();
+        settings.getJsonObject("http").put("acknowledge-users", JsonArray.of("ann"));
+        Agent agent = new Agent(new AgentOptions(settings));
+        var unused = vertx.deployVerticle(agent).await();
+        host.awaitMessage("Firing (page)");
+
+        assertRefused(post(agent, ROUTE, "ann:wrong"), 401, "Authorization");
+        assertRefused(post(agent, ROUTE, "bob:secret"), 403, "bob is not in http.acknowledge-users");
+        assertRefused(post(agent, ROUTE, "ann:secret", "X-Quorumwatch-Token", "wrong"), 401, "X-Quorumwatch-Token");
+        for (String origin :
+                List.of("https://other.example", "http://ops.example.org", "https://ops.example.org:8443", "null")) {
+            assertRefused(post(agent, ROUTE, "ann:secret", "Origin", origin), 403, "Origin header");
+        }
+        assertRefused(post(agent, ROUTE, "ann:secret", "Content-Type", "text/plain"), 415, "Content-Type");
+        assertRefused(post(agent, "/api/v1/maintenance", "ann:secret"), 401, "http.write-token-file");
+        assertRefused(post(agent, "/api/v1/clusters/kv/backup", "ann:secret"), 401, "http.write-token-file");
+        assertThat(cli(agent, "ann", "acknowledge kv --undo").err()).contains("not acknowledged");
+        assertThat(cli(agent, "ann", "acknowledge kv --for 2").err()).contains("invalid duration");
+
+        assertThat(post(agent, ROUTE, "ann:secret", "Origin", "https://ops.example.org")
+                        .body())
+                .contains("\"author\":\"ann\"");
+        assertThat(post(agent, ROUTE, "bob:secret", "X-Quorumwatch-Token", TOKEN)
+                        .body())
+                .contains("\"author\":\"bob\"");
+        assertThat(cli(agent, "ann", "acknowledge kv --author bob --for 2h").out())
+                .contains(", or until it gets worse");
+        assertThat(cli(agent, "bob", "status").out()).containsPattern("acknowledged by ann at \\S+ until \\S+");
+        assertThat(cli(agent, "ann", "acknowledge kv --undo").out()).contains("Reminders resume");
+        assertThat(cli(agent, "bob", "status").out()).contains("backup-overdue").doesNotContain("acknowledged");
+
+        agent.reload(byDefault).await();
+        assertRefused(post(agent, ROUTE, "ann:secret"), 401, "http.write-token-file");
+    }
+
+    @Test
+    void expires(Vertx vertx) throws Exception {
+        Agent agent = new Agent(new AgentOptions(settings("a")));
+        var unused = vertx.deployVerticle(agent).await();
+        host.awaitMessage("Firing (page)");
+
+        assertThat(host.post(agent, ROUTE, TOKEN, "{\"for\": \"1s\"}").statusCode())
+                .isEqualTo(200);
+
+        await(() -> assertThat(host.get(agent, INCIDENTS))
+                .contains("acknowledgement-expired")
+                .doesNotContain("\"acknowledgement\""));
+    }
+
+    private HttpResponse<String> post(Agent agent, String path, String login, String... header) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + agent.listen() + path))
+                .header(
+                        "Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(NOTE));
+        return host.send(header.length == 0 ? request : request.setHeader(header[0], header[1]));
+    }
+
+    private static void assertRefused(HttpResponse<String> response, int status, String culprit) {
+        assertThat(response.body()).contains(culprit);
+        assertThat(response.statusCode()).isEqualTo(status);
+    }
+
+    private static CliHarness.Ended cli(Agent agent, String user, String command) {
+        return CliHarness.ofProgram().run((command + " --url " + user + ":secret@" + agent.listen()).split(" ", -1));
+    }
+
+    @Test
     void survivesAHandover() throws Exception {
         Vertx one = Vertx.vertx();
         Vertx other = Vertx.vertx();
@@ -103,6 +187,7 @@ class AcknowledgeVertxTest {
             one.undeploy(called.deploymentID()).await();
 
             await(() -> assertThat(host.get(peer, INCIDENTS)).contains("acknowledgement", "new disk"));
+            assertThat(host.get(peer, "/api/v1/clusters")).contains("acknowledgement", "new disk");
         } finally {
             var unused = Future.join(one.close(), other.close()).await();
         }

@@ -173,6 +173,8 @@ record IncidentText(PrintWriter out, Colour colour) {
         String author = given.path("author").asText("");
         String note = given.path("note").asText("");
         return Optional.of("acknowledged" + (author.isEmpty() ? "" : " by " + author) + " at "
-                + given.path("at").asText() + (note.isEmpty() ? "" : ": " + note));
+                + given.path("at").asText()
+                + (given.has("until") ? " until " + given.path("until").asText() : "")
+                + (note.isEmpty() ? "" : ": " + note));
     }
 }

@@ -23,6 +23,10 @@ final class WriteToken {
                     + VARIABLE)
     private @Nullable Path file;
 
+    boolean given() {
+        return file != null || System.getenv(VARIABLE) != null;
+    }
+
     String read() {
         String token = file == null ? System.getenv(VARIABLE) : read(file);
         if (token == null) {

@@ -146,6 +146,7 @@ public record AgentConfig(
      * @param externalUrl the base URL of links to the agent, without a trailing slash
      * @param writeTokenFile the file with the bearer token for API writes; null if writes are disabled
      * @param healthListen the address of the port for probes; null if it is off
+     * @param acknowledgeUsers the users of {@code webConfigFile} who may acknowledge without the token
      */
     public record HttpSettings(
             String host,
@@ -154,10 +155,27 @@ public record AgentConfig(
             boolean enabled,
             @Nullable URI externalUrl,
             @Nullable Path writeTokenFile,
-            @Nullable ListenAddress healthListen) {
+            @Nullable ListenAddress healthListen,
+            List<String> acknowledgeUsers) {
 
         /** No HTTP server ({@code listen: none}). */
         public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false);
+
+        public HttpSettings {
+            acknowledgeUsers = List.copyOf(acknowledgeUsers);
+        }
+
+        /** Creates settings in which every write needs the token. */
+        public HttpSettings(
+                String host,
+                int port,
+                @Nullable Path webConfigFile,
+                boolean enabled,
+                @Nullable URI externalUrl,
+                @Nullable Path writeTokenFile,
+                @Nullable ListenAddress healthListen) {
+            this(host, port, webConfigFile, enabled, externalUrl, writeTokenFile, healthListen, List.of());
+        }
 
         /** Creates settings without a port for probes. */
         public HttpSettings(
@@ -182,15 +200,18 @@ public record AgentConfig(
 
         /** Returns the settings of an enabled server on another address. */
         public HttpSettings withListen(String newHost, int newPort) {
-            return new HttpSettings(newHost, newPort, webConfigFile, true, externalUrl, writeTokenFile, healthListen);
+            return new HttpSettings(
+                    newHost, newPort, webConfigFile, true, externalUrl, writeTokenFile, healthListen, acknowledgeUsers);
         }
 
         public HttpSettings withExternalUrl(@Nullable URI url) {
-            return new HttpSettings(host, port, webConfigFile, enabled, url, writeTokenFile, healthListen);
+            return new HttpSettings(
+                    host, port, webConfigFile, enabled, url, writeTokenFile, healthListen, acknowledgeUsers);
         }
 
         public HttpSettings withWriteTokenFile(@Nullable Path file) {
-            return new HttpSettings(host, port, webConfigFile, enabled, externalUrl, file, healthListen);
+            return new HttpSettings(
+                    host, port, webConfigFile, enabled, externalUrl, file, healthListen, acknowledgeUsers);
         }
 
         /** Whether the port for probes is this one. Vert.x would not fail, but distribute its connections over both servers. */

@@ -9,6 +9,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the whole file: the agent itself, how it serves, whom it tells, the clusters, and the work on them. */
@@ -81,11 +82,34 @@ final class AgentReader {
         Path webConfig = files.possiblyEmpty(section.find("web-config-file"));
         URI externalUrl = HttpAddress.readBase(section.find("external-url"));
         Path writeToken = files.secret(section.find("write-token-file"));
+        List<String> acknowledgeUsers = acknowledgeUsers(section);
         section.close();
         boolean enabled = listen == null || !listen.characters().equals("none");
         ListenAddress address = Objects.requireNonNullElse(listen(listen), USUAL_LISTEN);
         return new HttpSettings(
-                address.host(), address.port(), webConfig, enabled, externalUrl, writeToken, listen(healthListen));
+                address.host(),
+                address.port(),
+                webConfig,
+                enabled,
+                externalUrl,
+                writeToken,
+                listen(healthListen),
+                acknowledgeUsers);
+    }
+
+    private static List<String> acknowledgeUsers(Section http) {
+        Setting users = http.find("acknowledge-users");
+        if (users == null) {
+            return List.of();
+        }
+        List<String> names = users.items().stream()
+                .flatMap(user -> Stream.ofNullable(user.text("a user name")))
+                .toList();
+        if (!names.isEmpty() && http.find("web-config-file") == null) {
+            users.refuseKey(
+                    "the agent has no login", "http.web-config-file with these users in basic_auth_users", null);
+        }
+        return names;
     }
 
     /** Returns null if the setting is absent, invalid or {@code none}. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.config.DurationText;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.internal.Unicode;
 import io.quorumwatch.maintenance.MaintenanceManager;
@@ -13,15 +14,18 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Acknowledges an open incident, which stops its reminders. */
+/** Acknowledges an open incident, which stops its reminders, and withdraws an acknowledgement. */
 public final class AcknowledgeRoute implements RouteSet {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
-    private static final Set<String> FIELDS = Set.of("author", "note");
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Set<String> ACKNOWLEDGE_FIELDS = Set.of("author", "note", "for");
+    private static final Set<String> UNACKNOWLEDGE_FIELDS = Set.of("author", "note");
     private static final Pattern TEXT = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}" + Unicode.HIDDEN + "]{0,200}");
 
     private final WriteRequests writes;
@@ -41,30 +45,72 @@ public final class AcknowledgeRoute implements RouteSet {
 
     @Override
     public void mount(Router router) {
-        writes.post(router, "/api/v1/incidents/:id/acknowledge", this::acknowledge);
+        writes.postWithLogin(router, "/api/v1/incidents/:id/acknowledge", this::acknowledge);
+        writes.postWithLogin(router, "/api/v1/incidents/:id/unacknowledge", this::unacknowledge);
+        RouteSet.read(router, "/api/v1/login", AcknowledgeRoute::describeLogin);
+    }
+
+    private static void describeLogin(RoutingContext request) {
+        Login.of(request)
+                .map(login -> JsonObject.of("user", login.user(), "may_acknowledge", login.mayAcknowledge(request)))
+                .onSuccess(json ->
+                        Answer.json(200, json.getMap(), Answer.pretty(request)).to(request.request()))
+                .onFailure(request::fail);
     }
 
     private Future<Answer> acknowledge(RoutingContext request, JsonObject body) {
-        if (!body.stream().allMatch(AcknowledgeRoute::isValid)) {
-            return refusal(
-                    400,
-                    "invalid field",
-                    "send only \"author\" and \"note\", each one line of at most 200 printable characters");
+        if (!isValid(body, ACKNOWLEDGE_FIELDS)) {
+            return invalidField("\"author\", \"note\" and \"for\"");
         }
+        Duration duration = DurationText.parse(text(body, "for"));
+        if (body.getValue("for") != null && (duration == null || duration.compareTo(SHORTEST) < 0)) {
+            return refusal(400, "invalid duration in \"for\"", "use at least 1s, with a unit, such as 30m or 2h");
+        }
+        return withOpenIncident(request, incident -> {
+            board.activity().acknowledge(incident, author(request, body), text(body, "note"), clock.wall(), duration);
+            return persist(request, incident, true);
+        });
+    }
+
+    private Future<Answer> unacknowledge(RoutingContext request, JsonObject body) {
+        if (!isValid(body, UNACKNOWLEDGE_FIELDS)) {
+            return invalidField("\"author\" and \"note\"");
+        }
+        return withOpenIncident(
+                request,
+                incident -> board.activity()
+                                .unacknowledge(incident, author(request, body), text(body, "note"), clock.wall())
+                        ? persist(request, incident, false)
+                        : refusal(409, "the incident is not acknowledged", "there is nothing to undo"));
+    }
+
+    private Future<Answer> withOpenIncident(RoutingContext request, Function<Incident, Future<Answer>> change) {
         Incident incident = find(request.pathParam("id"));
         if (incident == null) {
             return refusal(404, "no open incident has this ID or cluster", "GET /api/v1/incidents lists them");
         }
-        if (incident.resolved()) {
-            return refusal(409, "the incident is resolved", "it sends no more reminders");
-        }
-        board.activity().acknowledge(incident, text(body, "author"), text(body, "note"), clock.wall());
+        return incident.resolved()
+                ? refusal(409, "the incident is resolved", "it sends no more reminders")
+                : change.apply(incident);
+    }
+
+    private Future<Answer> persist(RoutingContext request, Incident incident, boolean acknowledged) {
+        JsonObject json = JsonObject.of("id", incident.id(), "acknowledged", acknowledged)
+                .mergeIn(IncidentJson.acknowledgement(incident, board.activity()));
         return flush.get()
-                .map(Answer.json(200, Map.of("id", incident.id(), "acknowledged", true), Answer.pretty(request)))
+                .map(Answer.json(200, json.getMap(), Answer.pretty(request)))
                 .otherwise(failure -> Answer.refusal(
                         503,
-                        "the acknowledgement counts, but would not survive a restart",
+                        "the " + (acknowledged ? "acknowledgement" : "withdrawal")
+                                + " counts, but would not survive a restart",
                         "see incident_activity_not_stored in the agent's log"));
+    }
+
+    /** A user who is authorized by their login cannot write in another name. */
+    private static String author(RoutingContext request, JsonObject body) {
+        WriteAuthorizer.Granted grant = WriteRequests.grantOf(request);
+        String given = text(body, "author");
+        return grant.byToken() && !given.isEmpty() ? given : Objects.requireNonNullElse(grant.user(), "");
     }
 
     /** A superseded ID is not followed, because it is matched by time and could lead to a later incident. */
@@ -73,11 +119,18 @@ public final class AcknowledgeRoute implements RouteSet {
         return incident != null ? incident : board.open(idOrCluster);
     }
 
-    private static boolean isValid(Map.Entry<String, Object> field) {
-        return FIELDS.contains(field.getKey())
-                && (field.getValue() == null
-                        || (field.getValue() instanceof String text
-                                && TEXT.matcher(text).matches()));
+    private static boolean isValid(JsonObject body, Set<String> fields) {
+        return fields.containsAll(body.fieldNames())
+                && body.stream()
+                        .map(Map.Entry::getValue)
+                        .allMatch(value -> value == null
+                                || (value instanceof String text
+                                        && TEXT.matcher(text).matches()));
+    }
+
+    private static Future<Answer> invalidField(String fields) {
+        return refusal(
+                400, "invalid field", "send only " + fields + ", each one line of at most 200 printable characters");
     }
 
     private static String text(JsonObject body, String field) {

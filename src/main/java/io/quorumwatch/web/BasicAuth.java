@@ -95,6 +95,12 @@ final class BasicAuth {
                 });
     }
 
+    /** Returns the user name that the header claims, or null. */
+    static @Nullable String userOf(String header) {
+        String[] credentials = credentials(header);
+        return credentials == null ? null : credentials[0];
+    }
+
     private static boolean verify(String password, String hash) {
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         // bcrypt reads no more than 72 bytes; whoever sends more is not who the hash was made for.

@@ -118,7 +118,14 @@ final class ClusterDirectory {
                                 : fleet.watchers(name).stream()
                                         .map(FleetView.Watcher::agent)
                                         .toList())
-                .put("incident", incident == null ? null : IncidentJson.brief(incident, plan(name)))
+                .put(
+                        "incident",
+                        incident == null
+                                ? null
+                                : IncidentJson.brief(
+                                        incident,
+                                        plan(name),
+                                        sources.incidents().activity()))
                 .put(
                         "maintenance",
                         sources.maintenance()

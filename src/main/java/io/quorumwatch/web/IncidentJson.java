@@ -13,6 +13,7 @@ import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -53,21 +54,21 @@ final class IncidentJson {
         return json;
     }
 
+    /** The field {@code acknowledgement}, while one covers the incident. */
+    static JsonObject acknowledgement(Incident incident, IncidentActivity activity) {
+        Acknowledgement given = activity.covering(incident);
+        if (given == null) {
+            return new JsonObject();
+        }
+        JsonObject json =
+                JsonObject.of("at", JsonForm.time(given.at()), "author", given.author(), "note", given.note());
+        Instant until = given.until();
+        return JsonObject.of("acknowledgement", until == null ? json : json.put("until", JsonForm.time(until)));
+    }
+
     /** The fields {@code acknowledgement} and {@code events}, where they have content. */
     static JsonObject activity(Incident incident, IncidentActivity activity) {
-        JsonObject json = new JsonObject();
-        Acknowledgement acknowledgement = activity.covering(incident);
-        if (acknowledgement != null) {
-            json.put(
-                    "acknowledgement",
-                    JsonObject.of(
-                            "at",
-                            JsonForm.time(acknowledgement.at()),
-                            "author",
-                            acknowledgement.author(),
-                            "note",
-                            acknowledgement.note()));
-        }
+        JsonObject json = acknowledgement(incident, activity);
         List<JsonObject> events = activity.eventsOf(incident.id()).stream()
                 .map(event -> JsonObject.of(
                         "at",
@@ -83,7 +84,7 @@ final class IncidentJson {
     }
 
     /** The incident and its first cause, for the overview. */
-    static JsonObject brief(Incident incident, @Nullable WatchPlan plan) {
+    static JsonObject brief(Incident incident, @Nullable WatchPlan plan, IncidentActivity activity) {
         RankedCause cause = incident.firstCause();
         JsonObject json = new JsonObject()
                 .put("id", incident.id())
@@ -92,7 +93,8 @@ final class IncidentJson {
                 .put("cause", cause.cause())
                 .put("subjects", cause.subjects())
                 .put("proven", cause.proven())
-                .put("next", cause.next());
+                .put("next", cause.next())
+                .mergeIn(acknowledgement(incident, activity));
         return plan == null ? json : json.put("summary", summary(cause, plan));
     }
 

@@ -82,7 +82,7 @@ final class LogRoutes implements RouteSet {
     private void push(RoutingContext routing) {
         HttpServerRequest request = routing.request();
         request.pause();
-        String token = BearerToken.of(request.getHeader(HttpHeaders.AUTHORIZATION));
+        String token = WriteAuthorizer.token(request);
         if (token == null) {
             request.response().putHeader("www-authenticate", "Bearer realm=\"quorumwatch\"");
             refusals.send(request, NO_TOKEN);

@@ -163,6 +163,7 @@ public final class WebFace extends VerticleBase {
     private Router router(HealthPages pages) {
         Router router = Router.router(vertx);
         Refusals.mount(router);
+        Login.mount(router, Objects.requireNonNull(auth));
         new StartupGuard(sources.health(), pages).mount(router);
         EventBridge bridge = new EventBridge(vertx, settings.limits(), sockets, sources, clock);
         routes(vertx, new HealthRoutes(pages), probes, bridge, sources, clock).forEach(routes -> routes.mount(router));

@@ -6,6 +6,7 @@ import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -16,15 +17,13 @@ import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Authorizes, limits and completes requests that change something. They require a bearer token instead of basic authentication: browsers
- * never attach one on their own, and the password that Prometheus scrapes with cannot silence alerts or block restarts.
+ * Limits and completes requests that change something, once {@link WriteAuthorizer} has granted them.
  *
  * {@code afterTimeout} tells the caller what to do when the outcome is unknown.
  */
@@ -33,9 +32,11 @@ record WriteRequests(
 
     private static final String RESERVATION = "/api/v1/clusters/[^/]+/reservations/[^/]+";
     private static final Pattern POST_PATHS = Pattern.compile(
-            "/api/v1/maintenance|/api/v1/clusters/[^/]+/backup|/api/v1/incidents/[^/]+/acknowledge|" + RESERVATION);
+            "/api/v1/maintenance|/api/v1/clusters/[^/]+/backup|/api/v1/incidents/[^/]+/(un)?acknowledge|"
+                    + RESERVATION);
     private static final Pattern DELETE_PATHS = Pattern.compile("/api/v1/maintenance/[\\w-]+|" + RESERVATION);
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
+    private static final String GRANT = WriteAuthorizer.Granted.class.getName();
     private static final int MAX_BODY_BYTES = 4096;
 
     /** Whether this class authenticates the request and limits its body. */
@@ -48,7 +49,29 @@ record WriteRequests(
     }
 
     void post(Router router, String path, BiFunction<RoutingContext, JsonObject, Future<Answer>> change) {
-        router.post(path).handler(this::authorize).handler(this::requireJson);
+        post(router, path, this::authorize, change);
+    }
+
+    /** Also accepts a login. Browsers attach that on their own, but another site cannot send JSON without a preflight, which fails. */
+    void postWithLogin(Router router, String path, BiFunction<RoutingContext, JsonObject, Future<Answer>> change) {
+        post(
+                router,
+                path,
+                request -> authorize(request, WriteAuthorizer.byTokenOrLogin(request, manager.tokenFile())),
+                change);
+    }
+
+    /** What authorized a request that has reached its handler. */
+    static WriteAuthorizer.Granted grantOf(RoutingContext request) {
+        return request.get(GRANT);
+    }
+
+    private void post(
+            Router router,
+            String path,
+            Handler<RoutingContext> authorize,
+            BiFunction<RoutingContext, JsonObject, Future<Answer>> change) {
+        router.post(path).handler(authorize).handler(this::requireJson);
         router.post(path)
                 .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES))
                 .handler(request -> complete(request, change.apply(request, body(request))))
@@ -80,31 +103,23 @@ record WriteRequests(
     }
 
     private void authorize(RoutingContext request) {
-        Path file = manager.tokenFile();
-        String token = BearerToken.of(request.request().getHeader(HttpHeaders.AUTHORIZATION));
-        if (file == null) {
-            reject(request, 403, "writes are disabled on this agent", "set http.write-token-file and reload it");
-        } else if (!SameOrigin.allows(request.request())) {
-            reject(request, 403, "cross-origin writes are not allowed", "use the quorumwatch command");
-        } else if (token == null) {
-            challenge(request, "bearer token required");
-        } else {
-            request.request().pause();
-            BearerToken.matches(request.vertx(), token, file).onComplete(matches -> {
-                if (matches.failed()) {
-                    reject(request, 503, "http.write-token-file cannot be read", "make it readable for the agent");
-                } else if (matches.result()) {
-                    request.next();
-                } else {
-                    challenge(request, "invalid token");
-                }
-            });
-        }
+        authorize(request, WriteAuthorizer.byToken(request, manager.tokenFile()));
     }
 
-    private void challenge(RoutingContext request, String error) {
-        request.response().putHeader("www-authenticate", "Bearer realm=\"quorumwatch\"");
-        reject(request, 401, error, "use the token in the agent's http.write-token-file");
+    private void authorize(RoutingContext request, Future<WriteAuthorizer.Decision> pending) {
+        if (!pending.isComplete()) {
+            request.request().pause();
+        }
+        pending.onFailure(request::fail).onSuccess(decision -> {
+            if (decision instanceof WriteAuthorizer.Refused refused) {
+                if (refused.status() == 401) {
+                    request.response().putHeader("www-authenticate", "Bearer realm=\"quorumwatch\"");
+                }
+                reject(request, refused.status(), refused.error(), refused.remedy());
+            } else {
+                request.put(GRANT, decision).next();
+            }
+        });
     }
 
     private void requireJson(RoutingContext request) {

@@ -24,6 +24,7 @@ import io.quorumwatch.web.WebFace;
 import io.quorumwatch.web.WebLimits;
 import io.quorumwatch.web.WebSettings;
 import io.quorumwatch.web.WebSources;
+import io.quorumwatch.web.WriteSettings;
 import io.quorumwatch.web.push.FleetLogIntake;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -39,6 +40,7 @@ final class HttpAssembly {
     private final HostedApi hosted;
     private final @Nullable HealthPort healthPort;
     private final AlertLinks links;
+    private final WriteSettings writes;
     private final @Nullable GuardServer guard;
     private final List<Deployable> services = new ArrayList<>();
 
@@ -53,6 +55,8 @@ final class HttpAssembly {
             @Nullable FleetSources fleet,
             AgentClock clock) {
         links = new AlertLinks(config, web, registered::conditions);
+        writes = new WriteSettings(config.http());
+        services.add(new AcknowledgementExpiry(outputs.board().activity(), clock));
         History history = new History();
         services.add(new HistoryRecorder(
                 history,
@@ -74,7 +78,7 @@ final class HttpAssembly {
                 outputs.board(),
                 new MetricsHandler(outputs.metrics()),
                 logs,
-                Stream.concat(routes.stream(), Stream.of(links)).toList(),
+                Stream.concat(routes.stream(), Stream.of(links, writes)).toList(),
                 sources.details(),
                 history,
                 outputs.maintenance(),
@@ -131,6 +135,7 @@ final class HttpAssembly {
     /** Applies a reloaded configuration to links, the runbook and the guard. */
     Future<?> reload(AgentConfig next) {
         links.reload(next);
+        writes.reload(next.http());
         return guard == null ? Future.succeededFuture() : guard.reload(next.guard());
     }
 }

@@ -7,11 +7,11 @@ info:
     Responses are served from snapshots. Only restart advice can trigger requests to members.
 
     Every GET endpoint also supports HEAD. Responses are not cacheable, and cross-origin access is not allowed. Request bodies are
-    rejected with 413, except for log push and maintenance. Add `?pretty` for indented JSON. Timestamps are RFC 3339 in UTC.
+    rejected with 413, except for log push and writes. Add `?pretty` for indented JSON. Timestamps are RFC 3339 in UTC.
     Errors use the `Refusal` schema.
 
-    If the web configuration defines users, every endpoint requires basic authentication, except log push and maintenance
-    writes, which use bearer tokens.
+    If the web configuration defines users, every endpoint requires basic authentication, except log push and
+    writes, which use tokens.
 
     In a fleet any agent responds for all clusters. Only `/livez`, `/readyz`, `/metrics` and readings on the event bus are local.
   license: {name: Apache-2.0, identifier: Apache-2.0}
@@ -276,7 +276,7 @@ paths:
       tags: [clusters]
       summary: Report a successful backup
       description: For a cluster that has `backup.max-age` without `backup.files`. It needs no body, and any agent of a fleet accepts it.
-      security: [{writeToken: []}]
+      security: [{writeToken: []}, {writeTokenHeader: []}]
       parameters:
         - {$ref: "#/components/parameters/cluster"}
       responses:
@@ -301,7 +301,7 @@ paths:
       description: |
         Checks as `safe-to-restart` does. A reservation refuses other restarts in the cluster until the member has restarted and serves,
         or until it expires. The same holder can repeat the request.
-      security: [{writeToken: []}]
+      security: [{writeToken: []}, {writeTokenHeader: []}]
       parameters:
         - {$ref: "#/components/parameters/cluster"}
         - {name: member, in: path, required: true, schema: {type: string}}
@@ -340,7 +340,7 @@ paths:
       tags: [clusters]
       summary: End the reservation of a member
       description: Can be repeated.
-      security: [{writeToken: []}]
+      security: [{writeToken: []}, {writeTokenHeader: []}]
       parameters:
         - {name: holder, in: query, schema: {type: string}, description: "Refuses with 409 if another holds it. Without it, the release is forced."}
         - {$ref: "#/components/parameters/cluster"}
@@ -473,8 +473,49 @@ paths:
     post:
       tags: [clusters]
       summary: Acknowledge an open incident
-      description: Stops its reminders until it gets worse. Any agent of a fleet accepts it.
-      security: [{writeToken: []}]
+      description: >-
+        Stops its reminders until it gets worse or expires. Any agent of a fleet accepts it. A user in http.acknowledge-users needs no
+        token, and is then recorded as the author.
+      security: [{writeToken: []}, {writeTokenHeader: []}, {basic: []}]
+      parameters:
+        - {name: id, in: path, required: true, description: The incident's ID or its cluster's name., schema: {type: string}}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              properties:
+                author: {type: string, maxLength: 200}
+                note: {type: string, maxLength: 200}
+                for: {type: string, description: "The time until it expires, such as 2h; at least 1s. Default: never."}
+      responses:
+        "200":
+          description: It is acknowledged, and that is persisted if the agent has a journal directory.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [id, acknowledged]
+                properties:
+                  id: {type: string}
+                  acknowledged: {type: boolean}
+                  acknowledgement: {$ref: "#/components/schemas/Acknowledgement"}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
+        "413": {$ref: "#/components/responses/Refusal"}
+        "415": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/incidents/{id}/unacknowledge:
+    post:
+      tags: [clusters]
+      summary: Withdraw an incident's acknowledgement
+      description: Its reminders resume. Authorized like acknowledging. Responds with 409 if it is not acknowledged.
+      security: [{writeToken: []}, {writeTokenHeader: []}, {basic: []}]
       parameters:
         - {name: id, in: path, required: true, description: The incident's ID or its cluster's name., schema: {type: string}}
       requestBody:
@@ -489,7 +530,7 @@ paths:
                 note: {type: string, maxLength: 200}
       responses:
         "200":
-          description: It is acknowledged, and that is persisted if the agent has a journal directory.
+          description: It is withdrawn, and that is persisted if the agent has a journal directory.
           content:
             application/json:
               schema:
@@ -506,6 +547,21 @@ paths:
         "413": {$ref: "#/components/responses/Refusal"}
         "415": {$ref: "#/components/responses/Refusal"}
         "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/login:
+    get:
+      tags: [clusters]
+      summary: The caller's login, and whether it may acknowledge without the token
+      responses:
+        "200":
+          description: Only the agent's own login counts, not a proxy's.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [user, may_acknowledge]
+                properties:
+                  user: {type: [string, "null"]}
+                  may_acknowledge: {type: boolean}
   /api/v1/blind-spots:
     get:
       tags: [clusters]
@@ -565,7 +621,7 @@ paths:
     post:
       tags: [maintenance]
       summary: Add a maintenance window
-      security: [{writeToken: []}]
+      security: [{writeToken: []}, {writeTokenHeader: []}]
       requestBody:
         required: true
         description: At most 4 KiB. Requires either `clusters` or `all_clusters`, and either `for` or `until`.
@@ -603,7 +659,7 @@ paths:
       tags: [maintenance]
       summary: End a maintenance window
       description: Can be repeated. A configured window cannot be ended and returns 409.
-      security: [{writeToken: []}]
+      security: [{writeToken: []}, {writeTokenHeader: []}]
       parameters:
         - {name: id, in: path, required: true, schema: {type: string}}
       responses:
@@ -718,6 +774,7 @@ components:
   securitySchemes:
     token: {type: http, scheme: bearer, description: The token of the member's log.}
     writeToken: {type: http, scheme: bearer, description: The token in http.write-token-file.}
+    writeTokenHeader: {type: apiKey, in: header, name: X-Quorumwatch-Token, description: "The same token, beside a login. It takes precedence."}
     basic: {type: http, scheme: basic}
   parameters:
     cluster:
@@ -907,6 +964,16 @@ components:
         proven: {type: boolean, description: Whether the evidence proves the cause.}
         summary: {type: string}
         next: {type: string}
+        acknowledgement: {$ref: "#/components/schemas/Acknowledgement"}
+    Acknowledgement:
+      type: object
+      description: Present while it stops the reminders.
+      required: [at, author, note]
+      properties:
+        at: {type: string, format: date-time}
+        author: {type: string}
+        note: {type: string}
+        until: {type: string, format: date-time, description: When it expires; absent if it does not.}
     MessageStatus: {enum: [pending, valid, invalid, disputed, unwatched, replaced, orphaned]}
     CrossChainMessage:
       type: object
@@ -991,7 +1058,7 @@ components:
           type: object
           description: Present while an acknowledgement stops the reminders. HTTP API only.
           required: [at, author, note]
-          properties: {at: {type: string, format: date-time}, author: {type: string}, note: {type: string}}
+          properties: {at: {type: string, format: date-time}, author: {type: string}, note: {type: string}, until: {type: string, format: date-time}}
         events:
           type: array
           description: Its timeline, oldest first; left out while that is empty. HTTP API only.
@@ -1000,7 +1067,7 @@ components:
             required: [at, kind, subject, detail]
             properties:
               at: {type: string, format: date-time}
-              kind: {type: string, description: "`ended`, `notified` or `acknowledged`. Ignore others."}
+              kind: {type: string, description: "`ended`, `notified`, `acknowledged`, `unacknowledged` or `acknowledgement-expired`. Ignore others."}
               subject: {type: string, description: "The condition, the receiver or the author."}
               detail: {type: string, description: "The condition's member, the message's status or the note. May be empty."}
         durations:

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An acknowledgement stops reminders and nothing else. Each history also runs in a second world, in which nobody acknowledges. */
 @Tag("simulation")
@@ -75,6 +77,27 @@ class AcknowledgementTest {
                     .isEqualTo(worse);
             assertThat(world.pagerDuty.messages).isNotEmpty().isEqualTo(control.world.pagerDuty.messages);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void remindersResumeAfterAnExpiryOrAWithdrawal(boolean expires) {
+        History history = new History(3);
+        Simulation world = history.world;
+        IncidentActivity activity = world.agents.get(2).activity;
+        activity.acknowledge(
+                world.open.get("kv"), "ann", "", world.time.wall(), Duration.ofSeconds(4 * PERIOD_SECONDS));
+        assertThat(history.remindsAfter(5, Change.MEMBER_RETURNS)).isFalse();
+        world.advance(PERIOD_SECONDS);
+
+        if (expires) {
+            activity.expire(world.time.wall());
+        } else {
+            assertThat(activity.unacknowledge(world.open.get("kv"), "bob", "", world.time.wall()))
+                    .isTrue();
+        }
+
+        assertThat(history.remindsAfter(0, Change.MEMBER_RETURNS)).isTrue();
     }
 
     @Test

@@ -77,29 +77,58 @@ public final class AgentAddress {
         }
         HttpResponse<byte[]> answer = send(request.build(), base);
         if (answer.statusCode() == 401) {
-            throw CommandFailure.failed(
-                    base.authorization == null
-                            ? base.shown + ": authentication required; use --url http://USER:PASSWORD@HOST:PORT"
-                            : base.shown + ": invalid username or password");
+            throw loginFailure(base);
         }
         return reply(base, path, answer);
     }
 
-    /** Like {@link #get}, for a request that is authorized by a bearer token. */
-    public Reply write(String method, String path, @Nullable JsonNode body, String token) {
+    /** Whether the URL has a username and password. */
+    public boolean hasLogin() {
+        return base().authorization != null;
+    }
+
+    /** Like {@link #get}, for a write. Without a token, only the URL's login is sent. */
+    public Reply write(String method, String path, @Nullable JsonNode body, @Nullable String token) {
         return write(method, path, body, token, DEADLINE);
     }
 
     /** A write that may take longer than other requests. */
-    public Reply write(String method, String path, @Nullable JsonNode body, String token, Duration deadline) {
+    public Reply write(String method, String path, @Nullable JsonNode body, @Nullable String token, Duration deadline) {
         Base base = base();
-        HttpRequest request = request(base, path)
+        HttpRequest.Builder request = request(base, path)
                 .timeout(deadline)
-                .header("Authorization", "Bearer " + token)
                 .header("Content-Type", "application/json")
-                .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : body.toString()))
-                .build();
-        return reply(base, path, send(request, base));
+                .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : body.toString()));
+        if (token != null) {
+            request.header("X-Quorumwatch-Token", token).header("Authorization", "Bearer " + token);
+        }
+        if (base.authorization != null) {
+            request.setHeader("Authorization", base.authorization);
+        }
+        HttpResponse<byte[]> response = send(request.build(), base);
+        if (token != null && base.authorization != null && demands(response, "Bearer")) {
+            // Agents before 0.7.0 read the token only from Authorization.
+            HttpResponse<byte[]> retried =
+                    send(request.setHeader("Authorization", "Bearer " + token).build(), base);
+            response = demands(retried, "Basic") ? response : retried;
+        }
+        if (demands(response, "Basic")) {
+            throw loginFailure(base);
+        }
+        return reply(base, path, response);
+    }
+
+    private static boolean demands(HttpResponse<?> response, String scheme) {
+        return response.statusCode() == 401
+                && response.headers().allValues("WWW-Authenticate").stream()
+                        .anyMatch(challenge -> challenge.regionMatches(true, 0, scheme, 0, scheme.length()));
+    }
+
+    private static CommandFailure loginFailure(Base base) {
+        return CommandFailure.failed(
+                base.authorization == null
+                        ? base.shown + ": authentication required; use --url http://USER:PASSWORD@HOST:PORT"
+                        : base.shown + ": invalid username or password");
     }
 
     /** Encodes a path segment or query value. */

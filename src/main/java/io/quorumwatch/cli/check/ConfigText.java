@@ -62,6 +62,11 @@ record ConfigText(PrintWriter out, ConfigVocabulary vocabulary) implements Confi
         if (config.http().writeTokenFile() != null) {
             out.println("  writes    maintenance windows, with the bearer token");
         }
+        if (!config.http().acknowledgeUsers().isEmpty()) {
+            out.printf(
+                    "  writes    acknowledgements, with the login of %s%n",
+                    String.join(", ", config.http().acknowledgeUsers()));
+        }
         ConfigWords.fleet(config.fleet()).forEach((key, value) -> out.printf("  fleet     %s: %s%n", key, value));
         config.maintenance().forEach(work -> out.printf("  maintenance %s%n", ConfigWords.work(work)));
         config.clusters().forEach(this::cluster);

@@ -1,5 +1,8 @@
 package io.quorumwatch.incident.activity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
@@ -15,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A person's statement that they are working on an incident. It covers the incident only as it was then.
@@ -24,7 +28,8 @@ import java.util.stream.Stream;
  * @param seenAt the time of the incident's state that was acknowledged
  * @param extent everything that was wrong in that state
  * @param outages how often the cluster had gone down by then
- * @param lapsed whether a later state was not covered. An improvement does not undo that
+ * @param lapsed whether it expired, was withdrawn or did not cover a later state. An improvement does not undo that
+ * @param until when it expires, or null. Version 0.6.0 drops this field, and learns of the expiry from {@code lapsed}
  */
 public record Acknowledgement(
         String incident,
@@ -34,7 +39,10 @@ public record Acknowledgement(
         Instant seenAt,
         Set<String> extent,
         int outages,
-        boolean lapsed) {
+        boolean lapsed,
+
+        @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        Instant until) {
 
     /** These begin to page one after another in the same outage. */
     private static final Set<String> OF_ANY_OUTAGE = Stream.of(
@@ -52,7 +60,7 @@ public record Acknowledgement(
         extent = Set.copyOf(extent);
     }
 
-    static Acknowledgement of(Incident incident, String author, String note, Instant at) {
+    static Acknowledgement of(Incident incident, String author, String note, Instant at, @Nullable Instant until) {
         return new Acknowledgement(
                 incident.id(),
                 at,
@@ -61,7 +69,8 @@ public record Acknowledgement(
                 incident.at(),
                 extentOf(incident, Set.of()),
                 outagesOf(incident),
-                false);
+                false,
+                until);
     }
 
     /** Whether the incident is no worse than it was. A page that has ended is not covered, so that the next one is reminded of again. */
@@ -76,17 +85,20 @@ public record Acknowledgement(
 
     /** Returns it as of this state. In a fleet, an acknowledgement can arrive before the state that it is about. */
     Acknowledgement after(Incident current) {
-        return covers(current) || current.at().isBefore(seenAt)
-                ? this
-                : new Acknowledgement(incident, at, author, note, seenAt, extent, outages, true);
+        return covers(current) || current.at().isBefore(seenAt) ? this : lapse();
     }
 
-    /** Picks between two of one incident, with the same result on every agent. */
+    Acknowledgement lapse() {
+        return new Acknowledgement(incident, at, author, note, seenAt, extent, outages, true, until);
+    }
+
+    /** Picks between two of one incident, with the same result on every agent. A copy that has lost its expiry loses. */
     Acknowledgement merge(Acknowledgement other) {
         return Comparator.comparing(Acknowledgement::at)
                                 .thenComparing(Acknowledgement::lapsed)
                                 .thenComparing(Acknowledgement::author)
                                 .thenComparing(Acknowledgement::note)
+                                .thenComparing(Acknowledgement::until, Comparator.nullsFirst(Comparator.naturalOrder()))
                                 .compare(this, other)
                         >= 0
                 ? this

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.time.Instants;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -70,13 +71,47 @@ public final class IncidentActivity {
         }
     }
 
+    /** Acknowledges the incident in this state, without an expiry. */
+    public void acknowledge(Incident incident, String author, String note, Instant now) {
+        acknowledge(incident, author, note, now, null);
+    }
+
     /** Acknowledges the incident in this state. It replaces an earlier acknowledgement, even one from an agent whose clock is ahead. */
-    public synchronized void acknowledge(Incident incident, String author, String note, Instant now) {
-        Acknowledgement earlier = acknowledgements.get(incident.id());
-        Instant at = (earlier == null ? now : Instants.later(now, earlier.at().plusMillis(1)))
-                .truncatedTo(ChronoUnit.MILLIS);
-        keep(Acknowledgement.of(incident, author, note, at));
+    public synchronized void acknowledge(
+            Incident incident, String author, String note, Instant now, @Nullable Duration duration) {
+        Instant at = afterLastAcknowledgement(incident, now);
+        Instant until = duration == null ? null : now.plus(duration).truncatedTo(ChronoUnit.MILLIS);
+        keep(Acknowledgement.of(incident, author, note, at, until));
         add(new IncidentEvent(incident.id(), at, IncidentEvent.ACKNOWLEDGED, author, note));
+    }
+
+    /** Withdraws the acknowledgement that covers the incident, and returns whether there was one. */
+    public synchronized boolean unacknowledge(Incident incident, String author, String note, Instant now) {
+        Acknowledgement known = covering(incident);
+        if (known == null) {
+            return false;
+        }
+        keep(known.lapse());
+        add(new IncidentEvent(
+                incident.id(), afterLastAcknowledgement(incident, now), IncidentEvent.UNACKNOWLEDGED, author, note));
+        return true;
+    }
+
+    /** Ends the acknowledgements whose time is up. Every agent records the same event, so the timeline has it once. */
+    public synchronized void expire(Instant now) {
+        for (Incident incident : open.values()) {
+            Acknowledgement known = covering(incident);
+            Instant until = known == null ? null : known.until();
+            if (known != null && until != null && !now.isBefore(until)) {
+                keep(known.lapse());
+                add(new IncidentEvent(incident.id(), until, IncidentEvent.ACKNOWLEDGEMENT_EXPIRED, known.author(), ""));
+            }
+        }
+    }
+
+    private Instant afterLastAcknowledgement(Incident incident, Instant now) {
+        Acknowledgement earlier = acknowledgements.get(incident.id());
+        return (earlier == null ? now : Instants.later(now, earlier.at().plusMillis(1))).truncatedTo(ChronoUnit.MILLIS);
     }
 
     /** Returns the acknowledgement that covers this state of the incident, or null. */

@@ -17,6 +17,8 @@ public record IncidentEvent(String incident, Instant at, String kind, String sub
     public static final String ENDED = "ended";
     public static final String NOTIFIED = "notified";
     public static final String ACKNOWLEDGED = "acknowledged";
+    public static final String UNACKNOWLEDGED = "unacknowledged";
+    public static final String ACKNOWLEDGEMENT_EXPIRED = "acknowledgement-expired";
 
     static final Comparator<IncidentEvent> OLDEST_FIRST = Comparator.comparing(IncidentEvent::at)
             .thenComparing(IncidentEvent::kind)

@@ -9,8 +9,10 @@ import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.disk.StateDirectories;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -52,6 +54,66 @@ class IncidentActivityTest {
     }
 
     @Test
+    void expiresOnceOnEveryAgentAndStaysExpiredAfterAClockStep() throws IOException {
+        IncidentActivity peer = new IncidentActivity();
+        List<IncidentActivity> both = List.of(activity, peer);
+        both.forEach(each -> each.update(incident(0, "m0")));
+        activity.acknowledge(incident(0, "m0"), "ann", "", START, Duration.ofSeconds(60));
+        peer.merge(ActivitySnapshot.decode(activity.snapshot().encode(), directory));
+
+        both.forEach(each -> each.expire(START.plusSeconds(59)));
+        assertThat(both).allMatch(each -> each.isAcknowledged("kv"));
+        activity.expire(START.plusSeconds(60));
+        peer.expire(START.plusSeconds(62));
+        both.forEach(each -> each.expire(START));
+
+        assertThat(both).noneMatch(each -> each.isAcknowledged("kv"));
+        activity.merge(peer.snapshot());
+        assertThat(activity.eventsOf("kv-1"))
+                .extracting(IncidentEvent::kind)
+                .containsExactly("acknowledged", "acknowledgement-expired");
+    }
+
+    @Test
+    void aCopyFromAnOlderAgentDoesNotRemoveTheExpiry() throws IOException {
+        activity.acknowledge(incident(0, "m0"), "ann", "", START, Duration.ofSeconds(60));
+        String json = new String(activity.snapshot().encode(), StandardCharsets.UTF_8);
+        ActivitySnapshot relayed =
+                ActivitySnapshot.decode(json.replace("until", "ignored").getBytes(StandardCharsets.UTF_8), directory);
+        assertThat(relayed.acknowledgements().get(0).until()).isNull();
+        IncidentActivity peer = new IncidentActivity();
+
+        peer.merge(relayed);
+        peer.merge(activity.snapshot());
+        activity.merge(relayed);
+
+        assertThat(List.of(activity, peer))
+                .allSatisfy(each ->
+                        assertThat(each.covering(incident(0, "m0")).until()).isEqualTo(START.plusSeconds(60)));
+    }
+
+    @Test
+    void aWithdrawalSurvivesAnOlderCopyButNotANewAcknowledgement() {
+        Incident incident = incident(0, "m0");
+        assertThat(activity.unacknowledge(incident, "bob", "", START)).isFalse();
+        activity.acknowledge(incident, "ann", "", START);
+        ActivitySnapshot older = activity.snapshot();
+
+        assertThat(activity.unacknowledge(incident, "bob", "", START.minusSeconds(60)))
+                .isTrue();
+        ActivitySnapshot withdrawn = activity.snapshot();
+        activity.merge(older);
+        assertThat(activity.covering(incident)).isNull();
+        assertThat(activity.eventsOf("kv-1"))
+                .extracting(IncidentEvent::kind)
+                .containsExactly("acknowledged", "unacknowledged");
+
+        activity.acknowledge(incident, "eve", "", START.plusSeconds(1));
+        activity.merge(withdrawn);
+        assertThat(activity.covering(incident).author()).isEqualTo("eve");
+    }
+
+    @Test
     void keepsTheFirstAndTheLatestEvents() {
         IntStream.range(0, 500).forEach(second -> activity.add(sent("kv-1", second)));
         assertThat(activity.eventsOf("kv-1"))
@@ -71,6 +133,7 @@ class IncidentActivityTest {
                 "null",
                 "{",
                 "{}",
+                "{\"acknowledgements\":[{\"extent\":[],\"outages\":0,\"lapsed\":false}],\"events\":[]}",
                 "{\"acknowledgements\":[null],\"events\":[]}",
                 "{\"acknowledgements\":[],\"events\":[{\"at\":\"soon\"}]}"
             })

@@ -1,0 +1,7 @@
+http:
+  acknowledge-users: [ann]
+clusters:
+  - name: kv
+    profile: etcd
+    members:
+      - {name: m0, metrics: "http://127.0.0.1:2379"}
