@@ -16,6 +16,7 @@ final class PageRoutes implements RouteSet {
 
     /** What stands beside {@code index.html}. */
     static final Set<String> OWN = Set.of(
+            "acknowledgement.js",
             "answers.js",
             "api.js",
             "availability.js",

@@ -65,6 +65,10 @@ class WebUiIT {
                 browser.type("#token", TOKEN);
                 browser.click("dialog [type=submit]");
                 browser.awaitText("main .notice", "Acknowledged", "<i>new disk</i>");
+                browser.click("[name=unacknowledge]");
+                browser.type("#token", TOKEN);
+                browser.click("dialog [type=submit]");
+                browser.awaitText(".timeline", "Acknowledgement undone");
                 incident = agent.http()
                         .get("/api/v1/incidents")
                         .json()

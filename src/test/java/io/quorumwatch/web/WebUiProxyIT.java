@@ -86,6 +86,15 @@ class WebUiProxyIT {
                         .put("status", status)
                         .put("stale", i == 200)
                         .set("labels", json.objectNode().put("team", i % 100 == 0 ? MARKUP : "db"));
+                if (i == 250) {
+                    ObjectNode incident = cluster.putObject("incident")
+                            .put("id", "c250-1")
+                            .put("severity", "page")
+                            .put("opened_at", Instant.now().toString())
+                            .put("cause", "member-stopped");
+                    incident.putArray("subjects");
+                    incident.putObject("acknowledgement").put("author", MARKUP);
+                }
                 clusters.add(cluster);
             }
         });
@@ -94,6 +103,7 @@ class WebUiProxyIT {
         browser.awaitCount(".clusters .strip", 300);
         assertThat(browser.texts(".clusters b")).startsWith("c250", "c200", "c120", "c1", "c2");
         browser.awaitText(".notice", "No current data for c200");
+        browser.awaitText(".clusters .acknowledged", "Acknowledged by " + MARKUP);
         browser.checkLayout("overview");
         browser.click(".labels button");
         assertThat(browser.texts(".clusters b")).containsExactly("c200", "c100", "c300");

@@ -16,13 +16,17 @@ export class ApiError extends Error {
 export async function request(path, method = 'GET', { token, body: json } = {}) {
   // Resolving against the origin drops credentials in the page's URL, which fetch rejects.
   const url = new URL(path, location.origin + location.pathname);
-  const headers = { ...(token && { Authorization: `Bearer ${token}` }), ...(json && { 'Content-Type': 'application/json' }) };
+  // The browser needs the Authorization header for the login.
+  const headers = { ...(token && { 'X-Quorumwatch-Token': token }), ...(json && { 'Content-Type': 'application/json' }) };
   const response = await fetch(url, { method, headers, body: JSON.stringify(json), signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((failure) => {
     throw new Error(failure.name === 'TimeoutError' ? `no response within ${TIMEOUT_MS / 1000} s` : 'connection failed');
   });
   const body = await response.json().catch(() => null);
   if (body?.error && body.remedy) {
     throw new ApiError(response.status, method === 'GET' ? body.error : `${body.error}; ${body.remedy}`);
+  }
+  if (response.status === 401) {
+    throw new Error('a proxy rejected the login in the Authorization header (HTTP status 401); reload the page and log in');
   }
   // A health report is valid with status 503.
   if (!body || !(response.ok || body.components)) {
@@ -58,6 +62,9 @@ export const clusterPath = (name) => `api/v1/clusters/${encodeURIComponent(name)
 
 /** @param {string} id @returns {Promise<import('./types.js').Incident | null>} */
 export const fetchIncident = (id) => request(`api/v1/incidents/${encodeURIComponent(id)}`).catch(nullOn(404));
+
+/** An older agent behind the same address does not have this route. @returns {Promise<import('./types.js').Login>} */
+export const fetchLogin = async () => (await cached('api/v1/login', 10_000).catch(nullOn(404))) ?? { user: null, may_acknowledge: false };
 
 /** @returns {Promise<import('./types.js').StatusHistory>} */
 export const fetchHistory = () => cached('api/v1/history', 10_000);

@@ -3,8 +3,9 @@
 
 /** @import { BlindSpot, Charts, Cluster, ClusterBase, ClusterSummary, Common, Incident, Page } from './types.js' */
 import { html, nothing } from './lit-html.js';
+import { acknowledgeButton, acknowledgedNotice } from './acknowledgement.js';
 import { answerCard } from './answers.js';
-import { cached, clusterPath, fetchHistory, fetchIncident, nullOn, request } from './api.js';
+import { cached, clusterPath, fetchHistory, fetchIncident, fetchLogin, nullOn, request } from './api.js';
 import { availabilityTable } from './availability.js';
 import { causeCard, incidentBadge } from './cause.js';
 import { chartGrid } from './charts.js';
@@ -59,9 +60,10 @@ export async function clusterPage({ overview, maintenance }, name) {
   if (!summary) {
     return messagePage('Cluster not found', `No cluster is named ${name}.`);
   }
-  const [[cluster, charts], incident, history, { incidents }, { blind_spots: spots }] = await Promise.all([
+  const [[cluster, charts], incident, login, history, { incidents }, { blind_spots: spots }] = await Promise.all([
     loadDetails(summary),
     summary.incident && fetchIncident(summary.incident.id),
+    fetchLogin(),
     fetchHistory(),
     /** @type {Promise<{incidents: Incident[]}>} */ (cached('api/v1/incidents', 10_000)),
     /** @type {Promise<{blind_spots: BlindSpot[]}>} */ (cached('api/v1/blind-spots', 30_000)),
@@ -79,7 +81,9 @@ export async function clusterPage({ overview, maintenance }, name) {
       <div class="heading">
         <h1>${name}</h1>${clusterBadge(summary)}<p>${facts.filter(Boolean).join(' · ')}</p>
         ${startButton(scopes, maintenance.writable)}
+        ${incident && !incident.resolved_at ? acknowledgeButton(incident, maintenance.writable, login) : nothing}
       </div>
+      ${acknowledgedNotice(incident?.acknowledgement, now)}
       ${answerCard(cluster?.answers)}
       ${incident ? html`<p class="summary">${incident.summary}</p>` : nothing}
       ${incident ? causeCard(incident, now, incidentLink(incident, now)) : nothing}

@@ -3,6 +3,7 @@
 
 /** @import { Incident, Page } from './types.js' */
 import { html } from './lit-html.js';
+import { acknowledgedBadge } from './acknowledgement.js';
 import { request } from './api.js';
 import { causeTitle } from './cause.js';
 import { findingText } from './conditions.js';
@@ -24,8 +25,8 @@ export async function incidentListPage() {
 
 /** @param {string} title @param {Incident[]} incidents @param {number} now */
 export function incidentTable(title, incidents, now) {
-  const rows = incidents.map(({ id, watched, severity, causes, findings, opened_at: opened, resolved_at: resolved }) => [
-    html`<a href=${incidentUrl(id)}><b>${causeTitle(causes[0])}</b></a>
+  const rows = incidents.map(({ id, watched, severity, causes, findings, acknowledgement, opened_at: opened, resolved_at: resolved }) => [
+    html`<a href=${incidentUrl(id)}><b>${causeTitle(causes[0])}</b></a> ${acknowledgedBadge(acknowledgement)}
       <small class="line">${findings.length ? findingText(findings.filter(({ summary }) => summary === findings[0].summary)) : ''}</small>`,
     watched,
     severityBadge(severity),

@@ -2,9 +2,9 @@
 // The page of one incident, open or resolved. Notifications link here.
 
 /** @import { ClusterSummary, Incident, IncidentEvent, Page, Symptom, Tone } from './types.js' */
-/** @import { Write } from './write-dialog.js' */
 import { html, nothing } from './lit-html.js';
-import { fetchIncident, request } from './api.js';
+import { acknowledgeButton, acknowledgedNotice, byAuthor } from './acknowledgement.js';
+import { fetchIncident, fetchLogin } from './api.js';
 import { causeCard, causeTitle, evidence, incidentBadge, otherCauses } from './cause.js';
 import { chartGrid } from './charts.js';
 import { loadDetails, quorumText } from './cluster.js';
@@ -13,13 +13,12 @@ import { duration, groupBy } from './format.js';
 import { incidentUrl } from './routes.js';
 import { topology } from './topology.js';
 import { badge, clusterLink, messagePage, notice, severityBadge, severityTone, time } from './widgets.js';
-import { field, openDialog } from './write-dialog.js';
 
 /** @typedef {{at: string, tone: Tone, content: unknown}} TimelineEvent */
 
 /** @param {ClusterSummary[]} clusters @param {string} id @param {boolean} writable @returns {Promise<Page>} */
 export async function incidentPage(clusters, id, writable) {
-  const incident = await fetchIncident(id);
+  const [incident, login] = await Promise.all([fetchIncident(id), fetchLogin()]);
   if (!incident) {
     return messagePage('Incident not found', `There is no incident ${id} among the open and the last 100 resolved incidents.`);
   }
@@ -37,42 +36,15 @@ export async function incidentPage(clusters, id, writable) {
         ${incidentBadge(incident)}
         <p>${[age(incident, now), !resolvedAt && summary && quorumText(summary)].filter(Boolean).join(' · ')}</p>
         ${summary ? html`<a class="aside" href=${runbook}>Runbook</a>` : nothing}
-        ${resolvedAt || incident.acknowledgement ? nothing : acknowledgeButton(incident, writable)}
+        ${resolvedAt ? nothing : acknowledgeButton(incident, writable, login)}
       </div>
-      ${acknowledgedNotice(incident, now)}
+      ${acknowledgedNotice(incident.acknowledgement, now)}
       <p class="summary">${incident.summary}</p>
       ${causeCard(incident, now, evidence(cause, now))} ${otherCauses(incident, now)}
       <div class="pair">${timeline(incident, now)} ${cluster && !resolvedAt ? topology(cluster, 'Current topology') : nothing}</div>
       ${charts && (!resolvedAt || resolvedAt > charts.from) ? chartGrid(charts, incident) : nothing}
     `,
   };
-}
-
-/** @param {Incident} incident @param {boolean} writable */
-function acknowledgeButton({ id }, writable) {
-  const fields = html`
-    <p>This stops reminders until the incident gets worse. Updates and a new outage are still sent.</p>
-    <label>Your name (optional) <input id="author" maxlength="200"></label>
-    <label>Note (optional) <input id="note" maxlength="200"></label>`;
-  /** @type {Write} */
-  const write = (form, token) => {
-    const body = { author: field(form, 'author').value, note: field(form, 'note').value };
-    return request(`api/v1/incidents/${encodeURIComponent(id)}/acknowledge`, 'POST', { token, body });
-  };
-  return html`<button name="acknowledge" @click=${() => openDialog('Acknowledge', fields, writable, write)}>Acknowledge</button>`;
-}
-
-/** @param {string} author */
-const acknowledgedBy = (author) => html`<b>Acknowledged${author && ` by ${author}`}</b>`;
-
-/** @param {Incident} incident @param {number} now */
-function acknowledgedNotice({ acknowledgement }, now) {
-  if (!acknowledgement) {
-    return nothing;
-  }
-  const { author, at, note } = acknowledgement;
-  return notice('info', html`${acknowledgedBy(author)} at ${time(at, now)}${note && `: ${note}`}
-    <small class="line">Reminders are off until the incident gets worse.</small>`);
 }
 
 /** @param {Incident} incident @param {number} now */
@@ -114,7 +86,11 @@ function activityEvents(group, symptoms) {
       return [{ at, tone: 'info', content: html`<b>Notified:</b> ${detail}<small class="line">${receivers}</small>` }];
     }
     case 'acknowledged':
-      return [{ at, tone: 'info', content: html`${acknowledgedBy(subject)}<small class="line">${detail}</small>` }];
+      return [{ at, tone: 'info', content: html`<b>${byAuthor('Acknowledged', subject)}</b><small class="line">${detail}</small>` }];
+    case 'unacknowledged':
+      return [{ at, tone: 'info', content: html`<b>${byAuthor('Acknowledgement undone', subject)}</b><small class="line">${detail}</small>` }];
+    case 'acknowledgement-expired':
+      return [{ at, tone: 'info', content: html`<b>Acknowledgement expired</b>` }];
     default:
       return [];
   }

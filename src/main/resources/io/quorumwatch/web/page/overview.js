@@ -3,6 +3,7 @@
 
 /** @import { ClusterSummary, Page, StatusHistory, Strip, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
+import { acknowledgedBadge } from './acknowledgement.js';
 import { fetchHistory } from './api.js';
 import { availabilityCell } from './availability.js';
 import { causeTitle } from './cause.js';
@@ -114,6 +115,7 @@ function row(cluster, history, own, now) {
       ${incident
         ? html`<a href=${incidentUrl(incident.id)}>${causeTitle(incident)}</a> <small>${duration(now - Date.parse(incident.opened_at))}</small>`
         : html`<small>${quorumText(cluster)}</small>`}
+      ${acknowledgedBadge(incident?.acknowledgement)}
       ${inMaintenance(cluster) ? badge('info', 'Maintenance') : nothing}
     </div>
     ${availabilityCell(own?.availability['24h'], '24 hours')} ${availabilityCell(own?.availability['30d'], '30 days')}

@@ -29,7 +29,7 @@ export interface ClusterBase {
   failure_tolerance: number | null;
   agents: string[];
   maintenance: MaintenanceWindow[];
-  incident: { id: string; severity: string; opened_at: string; cause: string; subjects: string[] } | null;
+  incident: { id: string; severity: string; opened_at: string; cause: string; subjects: string[]; acknowledgement?: Acknowledgement } | null;
 }
 
 export interface ClusterSummary extends ClusterBase {
@@ -116,8 +116,20 @@ export interface Incident {
   resolution?: 'recovered' | 'removed' | null;
   findings: Symptom[];
   causes: Cause[];
-  acknowledgement?: { at: string; author: string; note: string };
+  acknowledgement?: Acknowledgement;
   events?: IncidentEvent[];
+}
+
+export interface Acknowledgement {
+  at: string;
+  author: string;
+  note: string;
+  until?: string;
+}
+
+export interface Login {
+  user: string | null;
+  may_acknowledge: boolean;
 }
 
 export interface IncidentEvent {

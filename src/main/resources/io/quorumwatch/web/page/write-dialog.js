@@ -15,15 +15,16 @@ export const field = (form, id) => /** @type {HTMLInputElement} */ (form.element
 /**
  * The dialog is outside the page's template, so that a refresh does not disturb what is being typed.
  * @param {string} title @param {unknown} fields @param {boolean} writable @param {Write} write
+ * @param {boolean} needsToken false if the login authorizes the change
  */
-export function openDialog(title, fields, writable, write) {
+export function openDialog(title, fields, writable, write, needsToken = true) {
   const dialog = document.body.appendChild(document.createElement('dialog'));
   /** @param {{editable: boolean, busy?: boolean, message?: unknown}} view */
   const show = ({ editable, busy = false, message = nothing }) =>
     render(
       html`<form autocomplete="off" @submit=${submit}>
         <h2>${title}</h2>
-        ${editable ? [fields, tokenField()] : nothing}
+        ${editable ? [fields, needsToken ? tokenField() : nothing] : nothing}
         <div role="alert">${message}</div>
         <p class="toolbar">
           ${editable ? html`<button type="submit" ?disabled=${busy}><b>${title}</b></button>` : nothing}
@@ -39,7 +40,7 @@ export function openDialog(title, fields, writable, write) {
     const form = /** @type {HTMLFormElement} */ (event.target);
     show({ editable: true, busy: true });
     try {
-      const { unconfirmed_agents: missed } = await write(form, field(form, 'token').value.trim());
+      const { unconfirmed_agents: missed } = await write(form, needsToken ? field(form, 'token').value.trim() : '');
       if (missed) {
         show({ editable: false, message: notice('warning', `Saved, but ${count(missed, 'agent')} did not confirm the change.`) });
       } else {

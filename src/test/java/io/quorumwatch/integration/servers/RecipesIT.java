@@ -3,8 +3,10 @@ package io.quorumwatch.integration.servers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.Eventually;
@@ -32,7 +34,7 @@ class RecipesIT {
 
     /** Only the addresses and paths are changed, and TLS is off. */
     @Test
-    void nginxNeedsTheLoginForReadsAndTheTokenForWrites() throws IOException {
+    void nginxNeedsTheLoginForEverythingAndTheTokenForWrites() throws IOException {
         ManualPage page = ManualPage.recipe("nginx");
         List<Integer> ports = FreePorts.takeStable(2);
         HttpProbe proxy = new HttpProbe(URI.create("http://127.0.0.1:" + ports.get(0)));
@@ -40,11 +42,13 @@ class RecipesIT {
                 .replace("passwd -6", "passwd -6 secret")
                 .replace("/etc/nginx/", ""));
         Path tokenFile = directory.resolve("write.token");
-        String token = "Bearer " + Files.readString(tokenFile).strip();
+        String token = Files.readString(tokenFile).strip();
         String login = "Basic " + Base64.getEncoder().encodeToString("ops:secret".getBytes(UTF_8));
         String configuration = page.block("clusters:")
                 .replace("write.token", tokenFile + "\n  listen: 127.0.0.1:0")
-                .replaceAll("members: .*", "members: [127.0.0.1:" + ports.get(1) + "]");
+                .replaceAll(
+                        "members: .*",
+                        "members: [127.0.0.1:" + ports.get(1) + "]\n    backup: {max-age: 2s, severity: page}");
 
         try (AgentProcess agent = AgentProcess.run(configuration);
                 ChildProcess nginx = startNginx(page.block("proxy_pass")
@@ -62,9 +66,16 @@ class RecipesIT {
             assertThat(proxy.get("/quorumwatch/").status()).isEqualTo(401);
             assertThat(proxy.get(WINDOWS, "Authorization", "Bearer wrong").status())
                     .isEqualTo(401);
-            assertThat(addWindow(proxy, login)).isEqualTo(401);
-            assertThat(addWindow(proxy, "Bearer wrong")).isEqualTo(401);
-            assertThat(addWindow(proxy, token)).isEqualTo(201);
+            assertThat(addWindow(proxy, login, "wrong")).isEqualTo(401);
+            assertThat(addWindow(proxy, "Bearer " + token, token)).isEqualTo(401);
+
+            String address = proxy.base().getAuthority() + "/quorumwatch";
+            acknowledgeInTheBrowser(URI.create("http://ops:secret@" + address + "/"), token);
+            String undo = "acknowledge kv --undo --token-file " + tokenFile + " --url http://";
+            assertThat(cli(undo + address).err()).contains("authentication required");
+            assertThat(cli(undo + "ops:wrong@" + address).err()).contains("invalid username or password");
+            assertThat(cli(undo + "ops:secret@" + address).out()).contains("Reminders resume");
+            assertThat(addWindow(proxy, login, token)).isEqualTo(201);
         }
     }
 
@@ -87,8 +98,30 @@ class RecipesIT {
                 .containsPattern("[1-9]\\d* inhibit rules");
     }
 
+    private static void acknowledgeInTheBrowser(URI page, String token) throws IOException {
+        try (Browser browser = Browser.start()) {
+            browser.open(page);
+            browser.click("[name=acknowledge]");
+            browser.type("#author", "Ann");
+            browser.type("#expiry", "In 4");
+            browser.type("#token", token.substring(0, 3));
+            browser.click("dialog [type=submit]");
+            browser.awaitText("dialog [role=alert]", "invalid token in the X-Quorumwatch-Token header");
+            browser.type("#token", token.substring(3));
+            browser.click("dialog [type=submit]");
+            browser.awaitText("main .notice", "Acknowledged by Ann", ", or until the incident gets worse");
+            browser.checkLayout("acknowledged-cluster");
+            browser.click("nav [href='#/incidents']");
+            browser.awaitText(".incidents", "Acknowledged by Ann");
+        }
+    }
+
+    private static CliHarness.Ended cli(String command) {
+        return CliHarness.ofProgram().run(command.split(" ", -1));
+    }
+
     /** The request is the one that the web UI sends. */
-    private static int addWindow(HttpProbe proxy, String authorization) {
+    private static int addWindow(HttpProbe proxy, String authorization, String token) {
         return proxy.post(
                         WINDOWS,
                         "{\"clusters\": [\"kv\"], \"for\": \"1h\"}",
@@ -97,7 +130,9 @@ class RecipesIT {
                         "Origin",
                         proxy.base().toString(),
                         "Authorization",
-                        authorization)
+                        authorization,
+                        "X-Quorumwatch-Token",
+                        token)
                 .status();
     }
 

@@ -1,0 +1,54 @@
+// @ts-check
+// Shows, gives and withdraws an incident's acknowledgement.
+
+/** @import { Acknowledgement, Incident, Login } from './types.js' */
+/** @import { Write } from './write-dialog.js' */
+import { html, nothing } from './lit-html.js';
+import { request } from './api.js';
+import { badge, notice, time } from './widgets.js';
+import { field, openDialog } from './write-dialog.js';
+
+const EXPIRIES = [['', 'Never'], ['30m', 'In 30 minutes'], ['1h', 'In 1 hour'], ['4h', 'In 4 hours'], ['12h', 'In 12 hours'], ['24h', 'In 24 hours']];
+
+/** @param {string} action @param {string} author */
+export const byAuthor = (action, author) => (author ? `${action} by ${author}` : action);
+
+/** @param {Acknowledgement | undefined} acknowledgement */
+export const acknowledgedBadge = (acknowledgement) =>
+  acknowledgement ? html`<span class="acknowledged">${badge('info', byAuthor('Acknowledged', acknowledgement.author))}</span>` : nothing;
+
+/** @param {Acknowledgement | undefined} acknowledgement @param {number} now */
+export function acknowledgedNotice(acknowledgement, now) {
+  if (!acknowledgement) {
+    return nothing;
+  }
+  const { author, at, note, until } = acknowledgement;
+  return notice('info', html`<b>${byAuthor('Acknowledged', author)}</b> at ${time(at, now)}${note && `: ${note}`}
+    <small class="line">Reminders are off until ${until ? html`${time(until, now)}, or until ` : nothing}the incident gets worse.</small>`);
+}
+
+/**
+ * One button serves both directions, so that it keeps the focus when the dialog closes.
+ * @param {Incident} incident @param {boolean} writable @param {Login} login
+ */
+export function acknowledgeButton({ id, acknowledgement: given }, writable, login) {
+  const [action, title] = given ? ['unacknowledge', 'Undo acknowledgement'] : ['acknowledge', 'Acknowledge'];
+  const byLogin = login.may_acknowledge;
+  const fields = html`
+    <p>${given ? 'Reminders will resume.' : 'This stops reminders until the incident gets worse. Updates and a new outage are still sent.'}</p>
+    ${byLogin
+      ? html`<p>You are logged in as <b>${login.user}</b>.</p>`
+      : html`<label>Your name (optional) <input id="author" maxlength="200" value=${login.user ?? ''}></label>`}
+    <label>Note (optional) <input id="note" maxlength="200"></label>
+    ${given ? nothing : html`<label>Expires <select id="expiry">${EXPIRIES.map(([value, text]) => html`<option value=${value}>${text}</option>`)}</select></label>`}`;
+  /** @type {Write} */
+  const write = (form, token) => {
+    const body = {
+      author: byLogin ? undefined : field(form, 'author').value,
+      note: field(form, 'note').value,
+      for: given ? undefined : field(form, 'expiry').value || undefined,
+    };
+    return request(`api/v1/incidents/${encodeURIComponent(id)}/${action}`, 'POST', { token, body });
+  };
+  return html`<button name=${action} @click=${() => openDialog(title, fields, writable || byLogin, write, !byLogin)}>${title}</button>`;
+}
