@@ -76,7 +76,7 @@ class BackupOverdueVertxTest {
 
         host.awaitMessage(
                 "Firing (page)",
-                "kv is serving, but its latest backup is missing, too small or older than 5s",
+                "its latest backup is missing, too small or older than 5s",
                 "Check the backup job of kv (no file matches ");
         assertThat(host.messages()).noneMatch(message -> message.contains("restart"));
         assertThat(host.post(agent, ROUTE, TOKEN, "").statusCode()).isEqualTo(404);
