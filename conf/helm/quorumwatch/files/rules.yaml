@@ -231,7 +231,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: neither the node nor any other node of its chain responds{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: the chain of the node has no node that responds{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The chain has several nodes, and all are unreachable. It may still run, but its messages are not being checked. Check the process and the log of each node of that chain, and the agent's network path to the node's host. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCheckpointFailing
         expr: quorumwatch:condition_firing:alerting{condition="checkpoint-failing"}

@@ -126,7 +126,7 @@ rules:
     availability: unknown
     worsened-by-restart: none
     blind-spot: none
-    summary: "neither {member} nor any other node of its chain responds"
+    summary: "the chain of {member} has no node that responds"
     description: "The chain has several nodes, and all are unreachable. It may still run, but its messages are not being checked."
     explains: [messages-unread]
     remedy: "Check the process and the log of each node of that chain, and the agent's network path to {host}."
