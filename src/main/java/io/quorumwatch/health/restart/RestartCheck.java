@@ -127,9 +127,13 @@ final class RestartCheck {
         boolean alone = quorum.votes() == 1 && quorum.replicas().equals(List.of(target));
         boolean othersServe =
                 state.plan().serviceNeeds().anyMember() && state.members().size() > 1;
-        return alone && !othersServe && state.service(now).serves()
-                ? Optional.of(advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), text.onlyVoter()))
-                : Optional.empty();
+        if (!alone || othersServe || !state.service(now).serves()) {
+            return Optional.empty();
+        }
+        // A blocking condition comes first, because a planned interruption does not make that restart safe.
+        return checkConditions(verdict -> false)
+                .filter(advice -> advice.reason() == Reason.CONDITION_TRUE)
+                .or(() -> Optional.of(advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), text.onlyVoter())));
     }
 
     /** Where any one member is enough, another one must be proven to serve, unless this one fails anyway or has no peer to wait for. */
