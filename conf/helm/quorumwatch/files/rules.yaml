@@ -800,7 +800,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node is on a different fork than another node of its chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The two nodes have different blocks at the same height. Either of them may be wrong. This text quotes default thresholds; the cluster's may differ. Compare the latest block's hash on the node with an independent node, and resync each node that differs. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The two nodes have different blocks at the same height. Either of them may be wrong. This text quotes default thresholds; the cluster's may differ. Compare the latest block's hash on the node with an independent node, and route clients away from each node that differs. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeRemoved
         expr: quorumwatch:condition_firing:alerting{condition="node-removed"}
         labels:

@@ -151,7 +151,7 @@ rules:
     summary: "{member} is on a different fork than another node of its chain"
     description: "The two nodes have different blocks at the same height. Either of them may be wrong."
     explains: [node-behind]
-    remedy: "Compare the latest block's hash on {member} with an independent node, and resync each node that differs."
+    remedy: "Compare the latest block's hash on {member} with an independent node, and route clients away from each node that differs."
     action: {inspect: data, of: all}
   node-behind:
     concern: member
