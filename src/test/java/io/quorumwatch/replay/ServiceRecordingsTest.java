@@ -104,9 +104,15 @@ class ServiceRecordingsTest {
                 .isEqualTo("kv may not be serving. The agent cannot see m0, m1 and m2.");
     }
 
+    /** The alarm is disarmed after 24 s. */
     @Test
     void aFullDatabaseRejectsWritesAndServesNoWrongData() {
-        assertThat(impacts(Replayed.of("recordings/etcd/nospace-advice"))).containsOnly(Service.NOT_SERVING);
+        Replayed replayed = Replayed.of("recordings/etcd/nospace-advice");
+
+        assertThat(replayed.incidents().stream().filter(incident -> replayed.secondOf(incident.at()) < 24))
+                .extracting(incident -> incident.impact().service())
+                .containsOnly(Service.NOT_SERVING);
+        assertThat(impacts(replayed)).containsOnly(Service.NOT_SERVING, Service.SERVING);
     }
 
     /** The other two members are killed after 21 s. */
