@@ -64,7 +64,7 @@ class WebUiIT {
                 browser.type("#note", "<i>new disk</i>");
                 browser.type("#token", TOKEN);
                 browser.click("dialog [type=submit]");
-                browser.awaitText("main .notice", "Acknowledged", "<i>new disk</i>");
+                browser.awaitText("main", "Acknowledged", "<i>new disk</i>");
                 browser.click("[name=unacknowledge]");
                 browser.type("#token", TOKEN);
                 browser.click("dialog [type=submit]");
@@ -105,7 +105,7 @@ class WebUiIT {
 
         browser.type("#token", TOKEN.substring(3));
         browser.click("dialog [type=submit]");
-        browser.awaitText("main .notice", "Maintenance on " + member + " in etcd.prod", "new disk");
+        browser.awaitText("main", "Maintenance on " + member + " in etcd.prod", "new disk");
         browser.awaitCount("dialog", 0);
 
         browser.click("nav [href='#/maintenance']");

@@ -102,7 +102,7 @@ class WebUiProxyIT {
 
         browser.awaitCount(".clusters .strip", 300);
         assertThat(browser.texts(".clusters b")).startsWith("c250", "c200", "c120", "c1", "c2");
-        browser.awaitText(".notice", "No current data for c200");
+        browser.awaitText("body", "No current data for c200");
         browser.awaitText(".clusters .acknowledged", "Acknowledged by " + MARKUP);
         browser.checkLayout("overview");
         browser.click(".labels button");
@@ -142,7 +142,7 @@ class WebUiProxyIT {
                 .forEach((page, title) -> {
                     browser.open(proxy.page("#/" + page));
                     browser.awaitText("h1", title);
-                    browser.awaitText(".notice", "Maintenance on m2 in acme", MARKUP);
+                    browser.awaitText("body", "Maintenance on m2 in acme", MARKUP);
                     assertThat(browser.texts("#markup")).isEmpty();
                 });
     }

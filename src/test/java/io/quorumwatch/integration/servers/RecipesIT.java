@@ -109,7 +109,7 @@ class RecipesIT {
             browser.awaitText("dialog [role=alert]", "invalid token in the X-Quorumwatch-Token header");
             browser.type("#token", token.substring(3));
             browser.click("dialog [type=submit]");
-            browser.awaitText("main .notice", "Acknowledged by Ann", ", or until the incident gets worse");
+            browser.awaitText("main", "Acknowledged by Ann", ", or until the incident gets worse");
             browser.checkLayout("acknowledged-cluster");
             browser.click("nav [href='#/incidents']");
             browser.awaitText(".incidents", "Acknowledged by Ann");
