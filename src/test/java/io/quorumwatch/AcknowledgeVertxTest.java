@@ -111,7 +111,7 @@ class AcknowledgeVertxTest {
 
         assertRefused(post(agent, ROUTE, "ann:wrong"), 401, "Authorization");
         assertRefused(post(agent, ROUTE, "bob:secret"), 403, "bob is not in http.acknowledge-users");
-        assertRefused(post(agent, ROUTE, "ann:secret", "X-Quorumwatch-Token", "wrong"), 401, "X-Quorumwatch-Token");
+        assertRefused(post(agent, ROUTE, "ann:secret", "X-Quorumwatch-Token", "wrong"), 403, "X-Quorumwatch-Token");
         for (String origin :
                 List.of("https://other.example", "http://ops.example.org", "https://ops.example.org:8443", "null")) {
             assertRefused(post(agent, ROUTE, "ann:secret", "Origin", origin), 403, "Origin header");

@@ -84,10 +84,16 @@ final class WriteAuthorizer {
                 .<Decision>map(matches -> matches
                         ? new Granted(login.user(), true)
                         : new Refused(
-                                401,
+                                hasLogin(request.request()) ? 403 : 401,
                                 "invalid token in the " + header + " header",
                                 "use the token in the agent's http.write-token-file"))
                 .otherwise(new Refused(503, "http.write-token-file cannot be read", "make it readable for the agent"));
+    }
+
+    /** A browser forgets its login when a request that carried it gets status 401. */
+    private static boolean hasLogin(HttpServerRequest request) {
+        String authorization = request.getHeader(HttpHeaders.AUTHORIZATION);
+        return authorization != null && BearerToken.of(authorization) == null;
     }
 
     /** Returns the token from either header, or null. */

@@ -9,6 +9,7 @@ import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.ChildProcess;
+import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.HttpProbe;
@@ -36,8 +37,8 @@ class RecipesIT {
     @Test
     void nginxNeedsTheLoginForEverythingAndTheTokenForWrites() throws IOException {
         ManualPage page = ManualPage.recipe("nginx");
-        List<Integer> ports = FreePorts.takeStable(2);
-        HttpProbe proxy = new HttpProbe(URI.create("http://127.0.0.1:" + ports.get(0)));
+        HttpProbe proxy = new HttpProbe(
+                URI.create("http://127.0.0.1:" + FreePorts.takeStable(1).get(0)));
         shell(page.block("openssl passwd")
                 .replace("passwd -6", "passwd -6 secret")
                 .replace("/etc/nginx/", ""));
@@ -46,16 +47,17 @@ class RecipesIT {
         String login = "Basic " + Base64.getEncoder().encodeToString("ops:secret".getBytes(UTF_8));
         String configuration = page.block("clusters:")
                 .replace("write.token", tokenFile + "\n  listen: 127.0.0.1:0")
-                .replaceAll(
-                        "members: .*",
-                        "members: [127.0.0.1:" + ports.get(1) + "]\n    backup: {max-age: 2s, severity: page}");
+                .replaceAll("members: .*", "members: [MEMBER]\n    backup: {max-age: 2s, severity: page}");
 
-        try (AgentProcess agent = AgentProcess.run(configuration);
+        try (EtcdCluster etcd = EtcdCluster.start(1);
+                AgentProcess agent = AgentProcess.run(
+                        configuration.replace("MEMBER", etcd.member(0).metrics().getAuthority()));
                 ChildProcess nginx = startNginx(page.block("proxy_pass")
                         .replace("443 ssl", proxy.base().getAuthority())
                         .replaceAll("ssl_certificate.*", "")
                         .replace("/etc/nginx", directory.toString())
                         .replace("127.0.0.1:9745", agent.http().base().getAuthority()))) {
+            var unused = etcd.awaitLeader(Waiting.LIMIT);
             Eventually.passes(
                     "the web UI opens with the login",
                     Waiting.LIMIT,
@@ -66,7 +68,7 @@ class RecipesIT {
             assertThat(proxy.get("/quorumwatch/").status()).isEqualTo(401);
             assertThat(proxy.get(WINDOWS, "Authorization", "Bearer wrong").status())
                     .isEqualTo(401);
-            assertThat(addWindow(proxy, login, "wrong")).isEqualTo(401);
+            assertThat(addWindow(proxy, login, "wrong")).isEqualTo(403);
             assertThat(addWindow(proxy, "Bearer " + token, token)).isEqualTo(401);
 
             String address = proxy.base().getAuthority() + "/quorumwatch";
@@ -100,6 +102,7 @@ class RecipesIT {
 
     private static void acknowledgeInTheBrowser(URI page, String token) throws IOException {
         try (Browser browser = Browser.start()) {
+            browser.expectError("403");
             browser.open(page);
             browser.click("[name=acknowledge]");
             browser.type("#author", "Ann");
