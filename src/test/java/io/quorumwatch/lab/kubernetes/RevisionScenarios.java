@@ -76,10 +76,12 @@ final class RevisionScenarios {
         return corrected(site, "the rollback");
     }
 
-    /** Two pods are forced onto the bad revision. The third still answers reads, so only the correction may take it. */
+    /**
+     * Two pods are forced onto the bad revision, and the third still answers reads. No rollback follows: the guard takes a ready majority
+     * that it cannot see for working, and so would need the override.
+     */
     private static String lastReader(Site site) {
-        Members good = site.etcd().alwaysReady();
-        site.begin(good, "");
+        site.begin(site.etcd().alwaysReady(), "");
         Map<String, String> before = site.startBadRollout();
         site.kubectl("annotate pod etcd-1 quorumwatch.io/allow-deletion=true");
         site.kubectl(
@@ -90,9 +92,8 @@ final class RevisionScenarios {
         int evictions = site.refusedEvictions(Duration.ofSeconds(100), "etcd-0");
         String refusal = site.evict("etcd-0").toString();
         require(refusal.matches("(?s).*\\((last-reader|survivor)\\).*"), refusal);
-        site.apply(good);
-        return evictions + " evictions of the last member that answers reads were refused; "
-                + corrected(site, "the rollback");
+        site.discard();
+        return evictions + " evictions of the last member that answers reads were refused";
     }
 
     private static String neverFormed(Site site) {
