@@ -29,7 +29,7 @@ public final class BoundedParser extends ParserImpl {
     /** Enough for the default of {@code agent.max-members}, even if each member is a cluster of its own. */
     static final int MAX_NODES = 200_000;
 
-    /** With each alias counted as what it stands for. It bounds the work of whoever reads the tree. */
+    /** With each alias counted as what it stands for. It bounds the cost of reading the tree. */
     private static final int MAX_EXPANDED_NODES = 1_000_000;
 
     private static final int DEEPEST = 32;

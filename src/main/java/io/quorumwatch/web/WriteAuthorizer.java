@@ -39,7 +39,7 @@ final class WriteAuthorizer {
         return isOwnOrigin(request) ? checkToken(request, tokenFile, Login.NONE) : refuseOrigin();
     }
 
-    /** For an acknowledgement. A token that is sent must be right, whoever is logged in. */
+    /** For an acknowledgement. A token that is sent must be valid, even with a login. */
     static Future<Decision> byTokenOrLogin(RoutingContext request, @Nullable Path tokenFile) {
         if (!isOwnOrigin(request)) {
             return refuseOrigin();
