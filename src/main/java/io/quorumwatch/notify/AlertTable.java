@@ -19,9 +19,6 @@ import org.slf4j.LoggerFactory;
 /** The alerts that one receiver should have and what it has accepted of them. Every change goes to the store. */
 final class AlertTable {
 
-    /** Gives the generated Prometheus alerts for the same fault time to end, because this alert inhibits them. */
-    static final Duration ALERTMANAGER_LINGER = Duration.ofSeconds(15);
-
     /** Bounds a webhook's undelivered resolutions per cluster. */
     private static final int MAX_RESOLUTIONS = 4;
 
@@ -104,7 +101,20 @@ final class AlertTable {
         if (integration.channels().contains(Channel.INCIDENT)) {
             resolveSuperseded(incident, context.alias());
         }
+        if (integration.expiresAlerts()) {
+            rescheduleEnds(new AlertSuccession(of(context.alias())), rules);
+        }
         receipts.confirm(of(context.alias()));
+    }
+
+    private void rescheduleEnds(AlertSuccession succession, AlertRules rules) {
+        for (Delivery each : succession.deliveries()) {
+            Alert next = succession.reschedule(each, rules);
+            if (!next.content().equals(each.alert.content())) {
+                each.alert = next;
+                save(each);
+            }
+        }
     }
 
     private OlderAgents olderAgents(Incident incident, ClusterContext context) {
@@ -328,7 +338,7 @@ final class AlertTable {
             remove(delivery);
             end(
                     before,
-                    next.content().at().plus(ALERTMANAGER_LINGER),
+                    next.content().at().plus(AlertSuccession.LINGER),
                     next.content().resolution());
             return false;
         }

@@ -1,14 +1,17 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** Posts alerts to Alertmanager's API, as Prometheus does. */
 final class AlertmanagerIntegration implements Integration {
@@ -21,6 +24,9 @@ final class AlertmanagerIntegration implements Integration {
         Incident content = alert.content();
         Instant endsAt = alert.resolved() ? content.at() : now.plus(EXPIRY);
         Map<String, String> annotations = AlertText.annotations(alert, context);
+        if (AlertSuccession.reportsRecovery(alert) && content.resolution() != Resolution.REMOVED) {
+            addRecovery(annotations, content);
+        }
         Map<String, Object> json = new TreeMap<>();
         json.put("labels", AlertText.labels(alert));
         json.put("annotations", annotations);
@@ -31,6 +37,28 @@ final class AlertmanagerIntegration implements Integration {
             json.put("generatorURL", link);
         }
         return JsonText.of(json);
+    }
+
+    /** While the incident stays open, the end of the outage alert is the only notice of the recovery. */
+    private static void addRecovery(Map<String, String> annotations, Incident content) {
+        String recovery = content.watched() + " is serving" + downtime(content.durations());
+        annotations.put("recovery", recovery);
+        if (content.resolution() == null) {
+            annotations.put("title", recovery);
+            annotations.put("summary", recovery + ".");
+            annotations.remove("facts");
+            annotations.remove("status");
+        }
+    }
+
+    private static String downtime(@Nullable Durations durations) {
+        if (durations == null || durations.downMs() == 0) {
+            return "";
+        }
+        String time = Durations.format(durations.downMs());
+        return durations.outages() > 1
+                ? " again (" + durations.outages() + " outages, " + time + " in total)"
+                : " again after " + time;
     }
 
     @Override

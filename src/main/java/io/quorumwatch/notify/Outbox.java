@@ -50,6 +50,7 @@ final class Outbox {
             this::hasSomethingToSend,
             this::isConfirmedAfterRestart,
             this::awaitsNoOutagePage,
+            this::awaitsNoSuccession,
             this::isNotBackingOff,
             this::isNotDeliveredByAnotherAgent,
             this::isThisAgentsTurn,
@@ -130,6 +131,15 @@ final class Outbox {
         return !delivery.awaitsOutagePage(shared.nanos());
     }
 
+    private boolean awaitsNoSuccession(Delivery delivery) {
+        return !integration.expiresAlerts()
+                || !succession(delivery).waits(delivery, shared.clock().wall(), shared.nanos());
+    }
+
+    private AlertSuccession succession(Delivery delivery) {
+        return new AlertSuccession(table.of(delivery.alert.alias()));
+    }
+
     private boolean isNotBackingOff(Delivery delivery) {
         return shared.nanos() >= delivery.dueNanos;
     }
@@ -175,14 +185,24 @@ final class Outbox {
                 && shared.gate().missingAgents() == null;
     }
 
-    /** After a rejection or repeated failures, alerts are sent singly to find the one that causes them. */
-    private static List<Delivery> batch(List<Delivery> due) {
-        return due.get(0).rejection != null || due.get(0).failures >= ATTEMPTS_PER_TURN
-                ? due.subList(0, 1)
+    /** After a rejection or repeated failures, alerts are sent singly to find the one that causes them. A cluster's ends share a turn. */
+    private List<Delivery> batch(List<Delivery> due) {
+        Delivery first = due.get(0);
+        return first.rejection != null || first.failures >= ATTEMPTS_PER_TURN
+                ? due.stream()
+                        .filter(each -> each.equals(first) || areEndsOfOneCluster(first, each))
+                        .toList()
                 : due.stream()
                         .filter(each -> each.rejection == null && each.failures < ATTEMPTS_PER_TURN)
                         .limit(MAX_BATCH)
+                        .flatMap(each -> Stream.concat(succession(each).acceptedEnds(), Stream.of(each)))
+                        .distinct()
                         .toList();
+    }
+
+    private static boolean areEndsOfOneCluster(Delivery one, Delivery other) {
+        return one.alert.alias().equals(other.alert.alias())
+                && Stream.of(one, other).allMatch(each -> each.alert.resolved() && each.rejection == null);
     }
 
     /** Completes the delivery if another agent has made it. */

@@ -93,7 +93,7 @@ class KubePrometheusStackIT {
                     Waiting.LIMIT,
                     () -> assertThat(receivers.requests())
                             .extracting(MockReceiver.Request::uri)
-                            .containsExactlyInAnyOrder("/pager", "/chat"));
+                            .containsExactlyInAnyOrder("/pager", "/chat", "/chat"));
         }
     }
 
@@ -164,8 +164,12 @@ class KubePrometheusStackIT {
                 .toList();
     }
 
-    /** Merges the manual's values into the defaults as Helm does, and appends the generated inhibitions. */
     private String manualSetup(ObjectNode notify) throws Exception {
+        return manualSetup(notify, receivers.url(""));
+    }
+
+    /** Merges the manual's values into the defaults as Helm does, and appends the generated inhibitions. */
+    static String manualSetup(ObjectNode notify, String receivers) throws Exception {
         ObjectNode config = Pods.yaml(Files.readString(DEFAULTS));
         ObjectNode values = manualBlock("inhibit_rules:").withObject("/alertmanager/config");
         config.withObject("/route").setAll((ObjectNode) values.remove("route"));
@@ -181,10 +185,10 @@ class KubePrometheusStackIT {
         for (JsonNode rule : Pods.yaml(Inhibitions.yaml(scope)).path("inhibit_rules")) {
             config.withArray("/inhibit_rules").add(rule);
         }
-        return config.toString().replace("https://hooks.example.org", receivers.url(""));
+        return config.toString().replace("https://hooks.example.org", receivers);
     }
 
-    private static ObjectNode notifySection() throws IOException {
+    static ObjectNode notifySection() throws IOException {
         return manualBlock("severity-labels:").withObject("/config/notify");
     }
 

@@ -45,6 +45,7 @@ final class OutageSimulation {
     final Random random;
     final Simulation world;
     final int pollSeconds;
+    final ChatGroup chat;
 
     private final OnCallPerson person;
     private final List<ScrapingAgent> agents;
@@ -61,6 +62,7 @@ final class OutageSimulation {
         world.watch(ModelEvaluation.plan(pollSeconds));
         world.configure(world.pagerDuty.config(), world.alertmanager.config(), world.webhook.config());
         person = new OnCallPerson(world);
+        chat = new ChatGroup(world.alertmanager);
         start = now();
         InMemoryFleet network = size == 1 ? null : new InMemoryFleet();
         int replicas = 1 + random.nextInt(2);
@@ -128,6 +130,7 @@ final class OutageSimulation {
             visibleFor = etcd.isHidden() ? 0 : visibleFor + 1;
             world.advance(1);
             person.tick(now());
+            chat.tick(now());
             checkInvariants(before);
         }
     }
@@ -138,6 +141,11 @@ final class OutageSimulation {
             assertThat(wakeUps(since))
                     .as("pages for an outage while the cluster serves")
                     .containsOnly(0L);
+        }
+        if (etcd.downFor() > tolerance()) {
+            assertThat(chat.since(since))
+                    .as("resolutions in Alertmanager's chat during an outage")
+                    .noneMatch(post -> post.firing().isEmpty() || post.reportsDowntime());
         }
         for (ModelEvaluation evaluation : evaluations()) {
             boolean ready = Readiness.of(evaluation.health(now()), "kv").ready();
@@ -194,6 +202,7 @@ final class OutageSimulation {
         return Stream.of(
                         history.stream(),
                         world.pagerDuty.messages.stream().map(each -> line(each.at(), "  " + each.key() + ": " + each)),
+                        chat.posts.stream().map(each -> line(each.at(), "  " + each)),
                         person.byAlertmanager.stream()
                                 .map(each -> line(each.at(), "  Alertmanager pages, outage " + each.outage())),
                         evaluations().stream()

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises about outages, from the members' responses to the person on call. {@code -Dquorumwatch.seeds=N} runs more histories. */
 @Tag("simulation")
@@ -86,6 +87,22 @@ class OutageSimulationTest {
         intermittentFault(12, 6);
 
         verifyRecovery();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void alertmanagersChatGetsOneMessageForEachTurnOfAnOutage(int agents) {
+        simulation = new OutageSimulation(new Random(1), agents, 1, Disturbance.NONE);
+
+        simulation.phase("m1 stops", () -> simulation.etcd.stop(1), 60);
+        simulation.phase("m2 stops", () -> simulation.etcd.stop(2), 400);
+        simulation.etcd.repair();
+        simulation.phase("only m2 starts", () -> simulation.etcd.stop(1), 200);
+        up(400);
+
+        assertThat(simulation.chat.posts)
+                .extracting(post -> post.firing().toString() + (post.reportsDowntime() ? " recovery" : ""))
+                .containsExactly("[kv warning]", "[kv page]", "[kv warning] recovery", "[]");
     }
 
     @Test
@@ -155,6 +172,9 @@ class OutageSimulationTest {
                 .as("an outage")
                 .containsOnly(1L);
         up(FLAP_SECONDS + between(30, 60));
+        assertThat(simulation.chat.posts)
+                .filteredOn(ChatGroup.Post::reportsDowntime)
+                .hasSize(1);
         assertThat(simulation.wakeUps(down(pagesWithin())))
                 .as("the next outage")
                 .containsOnly(1L);

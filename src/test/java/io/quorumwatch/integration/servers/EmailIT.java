@@ -194,6 +194,7 @@ class EmailIT {
                                         .toAbsolutePath()
                                         .toString())
                         .replace("group_wait: 5s", "group_wait: 5s\n  group_interval: 1s\n  repeat_interval: 5s")
+                        .replace("group_interval: 20s", "group_interval: 1s")
                         .replace("https://hooks.example.org", hooks.url(""))
                         .replace("smtp.example.org:587", "127.0.0.1:" + ports.get(SERVERS.indexOf("PLAIN")));
     }

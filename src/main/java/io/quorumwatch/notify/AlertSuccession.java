@@ -1,0 +1,112 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Times the changes between one cluster's Alertmanager alerts. An alert ends in the request that starts its successor, so a group that
+ * holds both notifies once, and is never empty while the cluster is down. An alert that has ended is never sent as firing again, because
+ * another agent of the fleet may have resolved it already.
+ *
+ * @param deliveries the cluster's alerts, firing and ended
+ */
+record AlertSuccession(List<Delivery> deliveries) {
+
+    /** Gives the generated Prometheus alerts for the same fault time to end, because this alert inhibits them. */
+    static final Duration LINGER = Duration.ofSeconds(15);
+
+    /** How long an ended outage waits for the members' recovery periods, so that one message can report the whole recovery. */
+    private static final Duration MAX_LINGER = Duration.ofMinutes(1);
+
+    /** Returns a lingering alert as it should end after this change of the incident. Returns any other alert unchanged. */
+    Alert reschedule(Delivery delivery, AlertRules rules) {
+        Alert alert = delivery.alert;
+        Incident incident = rules.incident();
+        if (!lingers(delivery, incident.at()) || alert.audience() != Channel.ON_CALL.audience()) {
+            return alert;
+        }
+        Incident content = alert.content();
+        if (firing(Channel.OUTAGE).findAny().isPresent()) {
+            return alert.resolve(incident.at(), content.resolution(), content.causes());
+        }
+        Instant end = alert.outage() && incident.id().equals(content.id()) ? endOfOutageAlert(incident) : null;
+        if (end == null) {
+            return alert;
+        }
+        Incident current =
+                rules.adopt(Channel.OUTAGE, alert.severity(), alert.firedAt()).content();
+        return alert.resolve(current.resolvedAs(incident.resolution(), end));
+    }
+
+    /** Returns null unless the incident shows that its outage is over. */
+    private @Nullable Instant endOfOutageAlert(Incident incident) {
+        if (incident.resolved()) {
+            return incident.at().plus(LINGER);
+        }
+        Outage outage = incident.outage();
+        Instant endedAt = outage == null ? null : outage.endedAt();
+        Impact impact = incident.impact();
+        if (endedAt == null || impact == null || impact.service() != Impact.Service.SERVING) {
+            return null;
+        }
+        boolean recovering = firing(Channel.ON_CALL)
+                .anyMatch(each -> each.alert.content().conditions().stream().allMatch(IncidentCondition::recovering));
+        return Instants.later(incident.at(), endedAt.plus(recovering ? MAX_LINGER : LINGER));
+    }
+
+    /** Whether the alert ended because its cluster serves again. An alert that another replaces ends at the same time as its outage. */
+    static boolean reportsRecovery(Alert alert) {
+        Outage outage = alert.content().outage();
+        Instant endedAt = outage == null ? null : outage.endedAt();
+        return alert.outage()
+                && alert.resolved()
+                && endedAt != null
+                && endedAt.plusMillis(1).isBefore(alert.content().at());
+    }
+
+    /** Whether a change must wait for the other half of a succession. A page never waits. */
+    boolean waits(Delivery delivery, Instant now, long nanos) {
+        Alert alert = delivery.alert;
+        if (!delivery.isPending() || alert.audience() != Channel.ON_CALL.audience()) {
+            return false;
+        }
+        if (alert.resolved()) {
+            return Stream.concat(firing(Channel.OUTAGE), firing(Channel.ON_CALL))
+                    .anyMatch(
+                            each -> each.isPending() && (nanos < each.heldUntilNanos || each.awaitsOutagePage(nanos)));
+        }
+        // The upper bound keeps a step back of the clock from holding a warning.
+        return !alert.severity().pages()
+                && !delivery.opened
+                && deliveries.stream()
+                        .anyMatch(each ->
+                                each.alert.outage() && lingers(each, now) && !lingers(each, now.plus(MAX_LINGER)));
+    }
+
+    /**
+     * The ends that Alertmanager has already accepted. They go with every request for the cluster: a group notifies of each resolved alert
+     * that its latest notification lacked, so ends that were repeated at different times would each notify again.
+     */
+    Stream<Delivery> acceptedEnds() {
+        return deliveries.stream().filter(each -> each.alert.resolved() && !each.isPending());
+    }
+
+    private Stream<Delivery> firing(Channel channel) {
+        return deliveries.stream()
+                .filter(each -> !each.alert.resolved() && each.alert.channel().equals(channel));
+    }
+
+    private static boolean lingers(Delivery delivery, Instant time) {
+        return delivery.alert.resolved()
+                && delivery.isPending()
+                && delivery.alert.content().at().isAfter(time);
+    }
+}

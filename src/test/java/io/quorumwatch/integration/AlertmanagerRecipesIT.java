@@ -1,0 +1,131 @@
+package io.quorumwatch.integration;
+
+import static io.quorumwatch.testing.Waiting.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.testing.MockReceiver;
+import io.quorumwatch.testing.Pods;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.AgentProcess;
+import io.quorumwatch.testing.process.AlertmanagerServer;
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * One outage of real etcd through two real Alertmanagers, with the manual's routes and those for kube-prometheus-stack. Slack and the pagers
+ * are mocks. Only addresses and timers are changed, and mail is left to {@code EmailIT}.
+ */
+class AlertmanagerRecipesIT {
+
+    private final Vertx vertx = Vertx.vertx();
+    private MockReceiver mock;
+
+    @AfterEach
+    void close() throws Exception {
+        await(vertx.close());
+    }
+
+    @Test
+    void chatGetsTheWarningTheOutageAndOneRecoveryAndOnlyTheOutagePages() throws Exception {
+        mock = new MockReceiver(vertx, new SystemClock(), new HttpServerOptions());
+        ObjectNode notify = KubePrometheusStackIT.notifySection();
+        try (EtcdCluster etcd = EtcdCluster.start(3);
+                AlertmanagerServer manual = withShortTimers(manualRecipe(mock.url("/manual")));
+                AlertmanagerServer stack =
+                        withShortTimers(KubePrometheusStackIT.manualSetup(notify, mock.url("/stack")))) {
+            notify.putArray("alertmanagers")
+                    .add(manual.address().toString())
+                    .add(stack.address().toString());
+            try (AgentProcess agent = AgentProcess.run(etcd.quickConfiguration("kv") + "notify: " + notify)) {
+                Eventually.passes(
+                        "the cluster is ready",
+                        Waiting.LIMIT,
+                        () -> assertThat(agent.http().get("/health/kv").status())
+                                .isEqualTo(200));
+                int leader = etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT));
+                int follower = etcd.follower(leader);
+
+                etcd.kill(follower);
+                awaitChat("Firing (warning): kv is serving");
+                etcd.kill(leader);
+                awaitChat("Firing (critical): kv is down");
+                etcd.restart(follower);
+                etcd.restart(leader);
+                awaitChat("Resolved: kv has recovered");
+                for (String pager : List.of("/manual/pager", "/stack/pager")) {
+                    Eventually.passes(
+                            pager + " gets the resolution",
+                            Waiting.LIMIT,
+                            () -> assertThat(bodies(pager)).hasSizeGreaterThan(1));
+                }
+            }
+        }
+        for (String recipe : List.of("/manual", "/stack")) {
+            assertThat(chat(recipe))
+                    .satisfiesExactly(
+                            warning -> assertThat(warning).startsWith("Firing (warning)"),
+                            outage -> assertThat(outage).contains("kv is down", "*Next:*"),
+                            recovery -> assertThat(recovery).containsOnlyOnce("was down for"));
+        }
+        assertThat(bodies("/manual/pager"))
+                .extracting(each -> each.getString("event_action"))
+                .containsExactly("trigger", "resolve");
+        assertThat(bodies("/stack/pager"))
+                .extracting(each -> each.getString("status"))
+                .containsExactly("firing", "resolved");
+    }
+
+    private static String manualRecipe(String receivers) throws IOException {
+        String manual = Files.readString(Path.of("src/docs/recipes/prometheus.md"));
+        int start = manual.indexOf("templates: [");
+        ObjectNode config = Pods.yaml(manual.substring(start, manual.indexOf("```", start)));
+        config.putObject("global").put("pagerduty_url", receivers + "/pager");
+        config.putArray("templates")
+                .add(Path.of("conf/alertmanager/quorumwatch.tmpl")
+                        .toAbsolutePath()
+                        .toString());
+        config.withObject("/receivers/1").remove("email_configs");
+        return config.toString().replace("https://hooks.example.org", receivers);
+    }
+
+    private static AlertmanagerServer withShortTimers(String configuration) {
+        ObjectNode config = Pods.yaml(configuration);
+        config.findParents("group_wait").forEach(route -> ((ObjectNode) route).put("group_wait", "1s"));
+        config.withObject("/route").put("group_interval", "1s");
+        return AlertmanagerServer.start(config.toString().replaceAll("(?<=\"group_interval\":\")\\w+", "1s"));
+    }
+
+    private void awaitChat(String title) {
+        for (String recipe : List.of("/manual", "/stack")) {
+            Eventually.passes(
+                    recipe + " reports: " + title,
+                    Waiting.LIMIT.multipliedBy(2),
+                    () -> assertThat(chat(recipe)).anyMatch(message -> message.startsWith(title)));
+        }
+    }
+
+    private List<String> chat(String recipe) {
+        return bodies(recipe + "/chat").stream()
+                .map(body -> body.getJsonArray("attachments").getJsonObject(0))
+                .map(message -> message.getString("title") + "\n" + message.getString("text"))
+                .toList();
+    }
+
+    private List<JsonObject> bodies(String path) {
+        return mock.requests().stream()
+                .filter(each -> each.uri().equals(path))
+                .map(MockReceiver.Request::json)
+                .toList();
+    }
+}
