@@ -4,6 +4,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.Aggregate;
@@ -103,14 +104,23 @@ final class ClusterDirectory {
                 now);
     }
 
+    private static boolean isStarting(HealthReport cluster) {
+        return cluster.status() != HealthStatus.READY
+                && cluster.components().values().stream()
+                        .filter(each -> each.status() != HealthStatus.READY)
+                        .allMatch(each -> UnknownReason.NOT_LOOKED_YET.word().equals(each.reason())
+                                || UnknownReason.BACKFILLING.word().equals(each.reason()));
+    }
+
     private Map<String, Object> entry(
             String name, @Nullable JsonObject summary, HealthReport health, @Nullable Incident incident, Instant now) {
-        HealthStatus status =
-                Aggregate.of(Aggregate.partOf(health, name), now, Map.of()).status();
+        HealthReport own = Aggregate.of(Aggregate.partOf(health, name), now, Map.of());
+        HealthStatus status = own.status();
         JsonObject json = new JsonObject(new TreeMap<>())
                 .mergeIn(summary == null ? ClusterSummary.unknown(name, plan(name)) : summary)
                 .put("status", (summary == null ? HealthStatus.NOT_READY : status).word())
                 .put("stale", summary == null)
+                .put("starting", summary != null && isStarting(own))
                 .put(
                         "agents",
                         fleet == null

@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.activity.Acknowledgement;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
@@ -26,6 +27,8 @@ final class IncidentJson {
         JsonObject json = new JsonObject(JsonForm.of(incident)).copy();
         IncidentSummary summary = new IncidentSummary(incident, plan);
         json.put("summary", summary.text());
+        Message message = message(incident, plan);
+        json.put("message", JsonObject.of("title", message.title(), "facts", message.facts(), "step", message.step()));
         RankedCause urgent = new MessageComposer(summary).urgentCause();
         JsonObject step = json.getJsonArray("causes")
                 .getJsonObject(incident.causes().indexOf(urgent))
@@ -90,12 +93,17 @@ final class IncidentJson {
                 .put("id", incident.id())
                 .put("severity", incident.severity().word())
                 .put("opened_at", JsonForm.time(incident.openedAt()))
+                .put("title", message(incident, plan).title())
                 .put("cause", cause.cause())
                 .put("subjects", cause.subjects())
                 .put("proven", cause.proven())
                 .put("next", cause.next())
                 .mergeIn(acknowledgement(incident, activity));
         return plan == null ? json : json.put("summary", summary(cause, plan));
+    }
+
+    private static Message message(Incident incident, @Nullable WatchPlan plan) {
+        return new MessageComposer(new IncidentSummary(incident, plan)).compose("");
     }
 
     private static String summary(RankedCause cause, WatchPlan plan) {

@@ -959,6 +959,7 @@ components:
         id: {type: string}
         severity: {enum: [info, warning, page, critical]}
         opened_at: {type: string, format: date-time}
+        title: {type: string, description: The title of the incident's message.}
         cause: {type: string}
         subjects: {type: array, items: {type: string}}
         proven: {type: boolean, description: Whether the evidence proves the cause.}
@@ -1118,6 +1119,14 @@ components:
               recovering: {type: boolean, description: "The condition is no longer observed, and fires only until its recovery is certain."}
               summary: {type: string, description: "What the condition means. HTTP API only, for clusters that are still configured."}
               description: {type: string, description: A longer form of the summary.}
+        message:
+          type: object
+          description: What a chat receiver would show for the whole incident now. HTTP API only.
+          required: [title, facts, step]
+          properties:
+            title: {type: string}
+            facts: {type: array, items: {type: string}}
+            step: {type: string, description: The first safe action. Empty once the incident is resolved.}
         step: {$ref: "#/components/schemas/Step"}
         causes:
           type: array
@@ -1211,6 +1220,7 @@ components:
         failure_tolerance: {type: [integer, "null"], description: Number of further member failures that the cluster tolerates.}
         serving: {type: object, description: Each member's serving state., additionalProperties: {$ref: "#/components/schemas/Serving"}}
         stale: {type: boolean, description: "Whether no agent has current data, so that the counts are unknown."}
+        starting: {type: boolean, description: Whether it is not `ready` only because some checks have no first result yet.}
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
         maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
@@ -1255,6 +1265,7 @@ components:
         findings: {type: array, items: {$ref: "#/components/schemas/Verdict"}}
         blind_spots: {type: array, items: {type: string}, description: Conditions that lack the signals they need.}
         stale: {type: boolean, description: "Whether no agent has current data, so that the counts are unknown."}
+        starting: {type: boolean, description: Whether it is not `ready` only because some checks have no first result yet.}
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
         maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}

@@ -102,7 +102,8 @@ class ClusterRoutesVertxTest {
         cluster.remove("serving");
         assertThat(cluster).isEqualTo(new JsonObject("""
                         {"critical":true,"failure_tolerance":1,"findings":{"firing":0,"pending":0,"unknown":0},
-                         "leaders":["server-1"],"looked":true,"members":{"total":4,"up":3},"name":"acme","profile":"zipnet",
+                         "leaders":["server-1"],"looked":true,"starting":false,
+                         "members":{"total":4,"up":3},"name":"acme","profile":"zipnet",
                          "service_needs":"majority",
                          "quorum_lost":false,"status":"ready","votes":3, "unwatched_voters": 0, "removed": [], "labels": {},"stale":false,"agents":[],"incident":null,"maintenance":[]}
                         """));

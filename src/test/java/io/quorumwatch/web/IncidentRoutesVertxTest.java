@@ -118,6 +118,7 @@ class IncidentRoutesVertxTest {
         JsonObject shown = site.json(PATH + "/" + incident.id());
         assertThat(shown.getJsonObject("impact").remove("summary")).isEqualTo("acme may not be serving.");
         assertThat(shown.remove("step")).isNotNull();
+        assertThat(((JsonObject) shown.remove("message")).getString("title")).startsWith("acme may not be serving");
         String summary = "acme may not be serving: round-stall. The cause is not proven.";
         assertThat(shown).isEqualTo(new JsonObject(JsonForm.of(incident.withSummary(summary))));
         assertThat(incident.summary()).startsWith("acme may not be serving: no round was finalized in time.");
@@ -127,6 +128,7 @@ class IncidentRoutesVertxTest {
         Incident resolved = says(flows());
         JsonObject ended = site.json(PATH + "/" + incident.id());
         assertThat(ended.remove("events")).asString().contains("ended", "round-stall");
+        assertThat(((JsonObject) ended.remove("message")).getString("title")).isEqualTo("acme has recovered");
         assertThat(ended)
                 .isEqualTo(new JsonObject(JsonForm.of(resolved))
                         .put("summary", "acme has recovered. It was degraded for 1 s. The alert was: round-stall."));
