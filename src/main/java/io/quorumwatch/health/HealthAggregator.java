@@ -66,6 +66,7 @@ public final class HealthAggregator extends VerticleBase {
     private long shownEdition = -1;
     private long publishedEdition = -1;
     private long aliveNanos;
+    private Instant aliveAt = Instant.EPOCH;
 
     /** Writes its report to {@code snapshot}, and the clusters' states and verdicts to {@code clusters}. */
     public HealthAggregator(
@@ -95,6 +96,7 @@ public final class HealthAggregator extends VerticleBase {
         EventBus bus = vertx.eventBus();
         BusCodec.registerAll(bus);
         aliveNanos = clock.nanos();
+        aliveAt = clock.wall();
         soon = new Alarm(Timers.of(vertx), clock, this::show);
         new PollLoop(Timers.of(vertx), clock, REFRESH, this::show).start(REFRESH, LoopMonitor.PERIOD);
         VerdictAddresses addresses = new VerdictAddresses(bus, intercepting);
@@ -178,13 +180,18 @@ public final class HealthAggregator extends VerticleBase {
         }
     }
 
-    /** After a pause, this event loop may run before the pause is announced. The monotonic clock shows it, whatever the wall clock did. */
+    /** After a pause or a step of the clock, this event loop may run before that is announced. The monotonic clock shows both. */
     private void skipOwnPause() {
         long nanos = clock.nanos();
         long passed = nanos - aliveNanos;
+        Instant wall = clock.wall();
+        Duration step = Duration.between(aliveAt, wall).minusNanos(passed);
         aliveNanos = nanos;
+        aliveAt = wall;
+        if (step.abs().compareTo(PauseDetector.JUMP) >= 0) {
+            health.clockStepped(step, wall.minusNanos(passed));
+        }
         if (passed >= PauseDetector.JUMP.toNanos()) {
-            Instant wall = clock.wall();
             health.skip(wall.minusNanos(passed), wall);
         }
     }

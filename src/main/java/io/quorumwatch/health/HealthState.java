@@ -141,6 +141,17 @@ public final class HealthState {
         invalidate();
     }
 
+    /** The wall clock moved by this much, to this time. Nothing has aged by that. */
+    public void clockStepped(Duration step, Instant to) {
+        services.values().forEach(service -> service.shift(step));
+        if (step.isNegative()) {
+            pauses.clear();
+        } else {
+            pauses.add(to.minus(step), to);
+        }
+        invalidate();
+    }
+
     private void invalidate() {
         clusters.values().forEach(concerns -> concerns.values().forEach(ConcernHealth::invalidate));
     }

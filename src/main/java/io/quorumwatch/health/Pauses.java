@@ -28,6 +28,11 @@ final class Pauses {
         pauses.addLast(new Pause(from, to));
     }
 
+    /** After the clock was set back, a pause could cover the present. */
+    void clear() {
+        pauses.clear();
+    }
+
     void doubt(AgentDoubt next) {
         doubt = next;
     }

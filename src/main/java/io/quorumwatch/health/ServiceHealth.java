@@ -46,6 +46,11 @@ final class ServiceHealth implements Component {
         return changed;
     }
 
+    /** Keeps the age of the answer across a step of the clock. */
+    void shift(Duration step) {
+        heard = heard == null ? null : heard.plus(step);
+    }
+
     boolean isReady() {
         return service.ready();
     }

@@ -93,9 +93,30 @@ class HealthAggregatorVertxTest {
         say(Saying.ok());
         assertThat(expect(report -> report.status() == HealthStatus.READY).causes())
                 .isEmpty();
-        clock.forward(Duration.ofSeconds(45));
-        HealthReport stale = expect(report -> report.status() == HealthStatus.NOT_READY);
+        // In steps that are neither a pause nor a step of the clock.
+        for (int second = 0; second < 45; second++) {
+            clock.forward(Duration.ofSeconds(1));
+            await(aggregator.watch(List.of(ACME)));
+        }
+        HealthReport stale =
+                expect(report -> report.components().get("acme/leader").status() == HealthStatus.NOT_READY);
         assertThat(stale.causes()).containsExactly("acme/leader", "acme/service");
+    }
+
+    @Test
+    void staysReadyWhenTheClockSteps() throws Exception {
+        say(Saying.ok());
+        assertThat(expect(report -> report.status() == HealthStatus.READY).causes())
+                .isEmpty();
+        published.clear();
+
+        clock.forward(Duration.ofHours(2));
+        HealthReport ahead = shown(report -> report.generatedAt().isAfter(START));
+        clock.forward(Duration.ofHours(-2));
+        HealthReport back = shown(report -> report.generatedAt().equals(START));
+
+        assertThat(List.of(ahead, back)).extracting(HealthReport::status).containsOnly(HealthStatus.READY);
+        assertThat(published).isEmpty();
     }
 
     @Test
