@@ -18,11 +18,11 @@ import org.jspecify.annotations.Nullable;
  * serving time can still become downtime.
  *
  * <p>Downtime runs from the first failure that a client would notice to the next proof of service. Unseen time does not split an outage,
- * and up to 30 s of it between two failures counts as downtime.
+ * and counts as downtime only after a {@link Blackout} that proved to be one.
  */
 public final class ServiceTimeline {
 
-    public static final ServiceTimeline EMPTY = new ServiceTimeline(Totals.ZERO, List.of(), null);
+    public static final ServiceTimeline EMPTY = new ServiceTimeline(Summary.NONE, List.of(), null);
 
     /** Members are scraped at different instants, so a handover that no client notices can look like an outage this long. */
     private static final Duration MIN_DOWNTIME = Duration.ofSeconds(2);
@@ -39,7 +39,7 @@ public final class ServiceTimeline {
     /**
      * One period. The latest may still grow.
      *
-     * @param evidence what showed it: a {@link Service.Reason}, a condition, {@code failover}, {@code no-round} or {@code serving}
+     * @param evidence what showed it: a {@link Service.Reason}, a condition, {@code failover}, {@code no-round}, {@code all-restarted} or {@code serving}
      * @param lostMember the one member whose loss began a downtime; null if none is known, or if several have stopped
      */
     public record Period(
@@ -67,8 +67,13 @@ public final class ServiceTimeline {
                     member);
         }
 
-        private Kind countedAs() {
-            return kind == Kind.DOWN && length().compareTo(MIN_DOWNTIME) < 0 ? Kind.SERVING : kind;
+        /** Whether a failure that shows later can still replace it. A gap in the scrapes stays unseen. */
+        private boolean isProvisional() {
+            return kind == Kind.SERVING || (kind == Kind.UNSEEN && evidence.equals(Service.Reason.UNCONFIRMED.word()));
+        }
+
+        private Period as(Kind other) {
+            return other == kind ? this : new Period(other, from, until, evidence, lostMember);
         }
     }
 
@@ -99,15 +104,32 @@ public final class ServiceTimeline {
         }
     }
 
-    /** The sum of the periods that are no longer kept. */
-    private final Totals dropped;
+    /** The totals of some periods, and whether an outage was under way at their end. */
+    private record Summary(Totals totals, boolean inOutage) {
+
+        static final Summary NONE = new Summary(Totals.ZERO, false);
+
+        /** Adds the part of a counted period that precedes a time. */
+        Summary plus(Period period, Instant end) {
+            long millis = Instants.earlier(period.until, Instants.later(period.from, end))
+                            .toEpochMilli()
+                    - period.from.toEpochMilli();
+            boolean down = period.kind == Kind.DOWN;
+            return new Summary(
+                    totals.plus(period.kind, millis, down && !inOutage && !period.until.isAfter(end)),
+                    down || (inOutage && period.kind == Kind.UNSEEN));
+        }
+    }
+
+    /** The periods that are no longer kept. */
+    private final Summary dropped;
 
     private final List<Period> earlier;
 
     /** Kept apart, so that a quiet scrape copies no list. */
     private final @Nullable Period latest;
 
-    private ServiceTimeline(Totals dropped, List<Period> earlier, @Nullable Period latest) {
+    private ServiceTimeline(Summary dropped, List<Period> earlier, @Nullable Period latest) {
         this.dropped = dropped;
         this.earlier = earlier;
         this.latest = latest;
@@ -118,19 +140,59 @@ public final class ServiceTimeline {
         return Stream.concat(earlier.stream(), Stream.ofNullable(latest)).toList();
     }
 
-    /** The recent downtimes that a client could notice, oldest first. */
+    /** The {@link #periods} as they count: a downtime that no client would notice has the kind of the period before it. */
+    public List<Period> counted() {
+        return counted(periods());
+    }
+
+    private static List<Period> counted(List<Period> periods) {
+        List<Period> counted = new ArrayList<>(periods.size());
+        for (int i = 0; i < periods.size(); i++) {
+            Period period = periods.get(i);
+            boolean unnoticed = period.kind == Kind.DOWN
+                    && period.length().compareTo(MIN_DOWNTIME) < 0
+                    && !interruptsDowntime(periods, i - 1)
+                    && !interruptsDowntime(periods, i + 1);
+            counted.add(unnoticed ? period.as(i == 0 ? Kind.UNSEEN : periods.get(i - 1).kind) : period);
+        }
+        return counted;
+    }
+
+    /** Whether the period at this index is brief unseen time between two failures. */
+    private static boolean interruptsDowntime(List<Period> periods, int index) {
+        return index > 0
+                && index < periods.size() - 1
+                && periods.get(index).kind == Kind.UNSEEN
+                && periods.get(index).length().compareTo(Service.MAX_PAUSE) <= 0
+                && periods.get(index - 1).kind == Kind.DOWN
+                && periods.get(index + 1).kind == Kind.DOWN;
+    }
+
+    /**
+     * The recent downtimes that a client could notice, oldest first. A brief pause of the agent does not split one, so that an agent that
+     * keeps pausing still pages.
+     */
     public List<Period> downtimes() {
-        return periods().stream()
-                .filter(period -> period.countedAs() == Kind.DOWN)
-                .toList();
+        List<Period> periods = counted();
+        List<Period> downtimes = new ArrayList<>();
+        for (int i = 0; i < periods.size(); i++) {
+            Period period = periods.get(i);
+            if (period.kind == Kind.DOWN) {
+                downtimes.add(
+                        interruptsDowntime(periods, i - 1)
+                                ? downtimes.remove(downtimes.size() - 1).joining(period)
+                                : period);
+            }
+        }
+        return downtimes;
     }
 
     /** Each recent loss of service, from its first downtime to the end of its last. A cluster's first boot is none. */
     public List<Period> outages() {
         List<Period> outages = new ArrayList<>();
         boolean served = false;
-        for (Period period : periods()) {
-            if (period.countedAs() == Kind.DOWN && (served || !outages.isEmpty())) {
+        for (Period period : counted()) {
+            if (period.kind == Kind.DOWN && (served || !outages.isEmpty())) {
                 outages.add(served ? period : outages.remove(outages.size() - 1).joining(period));
                 served = false;
             }
@@ -165,17 +227,15 @@ public final class ServiceTimeline {
 
     /** The totals before a time. An outage counts if its first downtime has ended by then. */
     public Totals totalsUntil(Instant end) {
-        Totals totals = dropped;
-        boolean served = true;
-        for (Period period : periods()) {
-            long millis = Instants.earlier(period.until, Instants.later(period.from, end))
-                            .toEpochMilli()
-                    - period.from.toEpochMilli();
-            boolean down = period.countedAs() == Kind.DOWN;
-            totals = totals.plus(period.countedAs(), millis, down && served && !period.until.isAfter(end));
-            served = period.kind == Kind.SERVING || (served && !down);
+        return summaryUntil(end).totals();
+    }
+
+    private Summary summaryUntil(Instant end) {
+        Summary summary = dropped;
+        for (Period period : counted()) {
+            summary = summary.plus(period, end);
         }
-        return totals;
+        return summary;
     }
 
     /**
@@ -195,7 +255,7 @@ public final class ServiceTimeline {
             if (last.kind == next.kind) {
                 next = last.joining(next);
             } else if (!isCovered(last, next) && !isGapInOutage(kept.peekLast(), last, next)) {
-                Instant from = last.kind == Kind.SERVING ? next.from : Instants.later(last.until, next.from);
+                Instant from = last.isProvisional() ? next.from : Instants.later(last.until, next.from);
                 return closing(kept, last, next.between(from, Instants.later(from, next.until)));
             }
         }
@@ -204,29 +264,52 @@ public final class ServiceTimeline {
     }
 
     private static boolean isCovered(Period period, Period added) {
-        return period.kind == Kind.SERVING && !period.from.isBefore(added.from);
+        return period.isProvisional() && !period.from.isBefore(added.from);
     }
 
-    /** Between two failures, neither a brief pause of the agent nor a moment without symptoms shows that clients were served. */
+    /** Between two failures, a moment without symptoms does not show that clients were served. */
     private static boolean isGapInOutage(@Nullable Period before, Period gap, Period after) {
-        Duration longest = gap.kind == Kind.UNSEEN ? Service.MAX_PAUSE : MIN_DOWNTIME;
         return before != null
                 && before.kind == Kind.DOWN
+                && gap.kind == Kind.SERVING
                 && after.kind == Kind.DOWN
-                && after.from.isBefore(gap.from.plus(longest))
-                && (gap.kind == Kind.SERVING || gap.length().compareTo(longest) <= 0);
+                && after.from.isBefore(gap.from.plus(MIN_DOWNTIME));
     }
 
     private ServiceTimeline closing(Deque<Period> kept, Period last, Period next) {
         kept.addLast(last.between(last.from, next.from));
-        Totals sum = kept.size() > MAX_PERIODS
-                ? new ServiceTimeline(dropped, List.of(), kept.removeFirst()).totals()
-                : dropped;
+        Summary sum = dropped;
+        if (kept.size() > MAX_PERIODS) {
+            // How a brief period counts depends on the one before it, so they are dropped together.
+            List<Period> counted = counted(List.copyOf(kept));
+            int count = counted.get(1).length().compareTo(MIN_DOWNTIME) < 0 ? 2 : 1;
+            for (Period period : counted.subList(0, count)) {
+                sum = sum.plus(period, Instant.MAX);
+                kept.removeFirst();
+            }
+        }
         return new ServiceTimeline(sum, List.copyOf(kept), next);
+    }
+
+    /** Returns the timeline in which the first unseen time from this moment on was downtime. */
+    ServiceTimeline withDowntimeFrom(Instant from, String evidence) {
+        ServiceTimeline rebuilt = new ServiceTimeline(dropped, List.of(), null);
+        boolean found = false;
+        for (Period period : periods()) {
+            if (!found && period.kind == Kind.UNSEEN && period.until.isAfter(from)) {
+                found = true;
+                rebuilt = period.from.isBefore(from) ? rebuilt.with(period.between(period.from, from)) : rebuilt;
+                rebuilt = rebuilt.with(
+                        new Period(Kind.DOWN, Instants.later(period.from, from), period.until, evidence, null));
+            } else {
+                rebuilt = rebuilt.with(period);
+            }
+        }
+        return rebuilt;
     }
 
     /** Keeps the totals, but no times. */
     ServiceTimeline afterClockJump() {
-        return new ServiceTimeline(totals(), List.of(), null);
+        return new ServiceTimeline(summaryUntil(Instant.MAX), List.of(), null);
     }
 }

@@ -14,16 +14,19 @@ import org.jspecify.annotations.Nullable;
  * Extends a {@link ServiceTimeline} with each reading. Immutable.
  *
  * <p>{@link Service} waits for an election before it reports an outage, but clients fail from the start. So time without proof stays
- * pending until later readings show what it was: an outage or a failover makes it downtime, and a return of the same leader does not.
+ * pending until later readings show what it was: an outage or a failover makes it downtime, and a return of the same leader leaves it
+ * unseen, unless it was brief.
  *
  * @param pendingSince the start of the time without proof that is in no period yet; null while there is proof
  * @param reportedAt when a watcher last reported an outage
+ * @param blackout the latest one, while it may still prove to be an outage
  */
 record TimelineRecorder(
         ServiceTimeline timeline,
         FailureOnset onset,
         @Nullable Instant pendingSince,
-        Instant reportedAt) {
+        Instant reportedAt,
+        @Nullable Blackout blackout) {
 
     static final TimelineRecorder NONE = continuing(ServiceTimeline.EMPTY);
 
@@ -41,13 +44,13 @@ record TimelineRecorder(
     }
 
     static TimelineRecorder continuing(ServiceTimeline timeline) {
-        return new TimelineRecorder(timeline, FailureOnset.NONE, null, Instant.MIN);
+        return new TimelineRecorder(timeline, FailureOnset.NONE, null, Instant.MIN, null);
     }
 
     /** Records that the agent had no readings until now. */
     TimelineRecorder withGap(Instant now) {
         Period gap = unseen(Objects.requireNonNullElse(timeline.until(), now), now, Service.Reason.NOT_SCRAPED);
-        return new TimelineRecorder(timeline.with(gap), FailureOnset.NONE, null, reportedAt);
+        return new TimelineRecorder(timeline.with(gap), FailureOnset.NONE, null, reportedAt, null);
     }
 
     /**
@@ -56,13 +59,33 @@ record TimelineRecorder(
      * @param reason why there is no proof; if this reading has brought one, why there was none before
      */
     TimelineRecorder with(ClusterState cluster, Evidence evidence, Service.@Nullable Reason reason, Instant now) {
+        TimelineRecorder next = read(cluster, evidence, reason, now);
+        Blackout current = blackout;
+        if (evidence == Evidence.BLIND && (current == null || current.servedAt() != null)) {
+            current = new Blackout(unprovenSince(cluster, now), null);
+        } else if (evidence == Evidence.SERVES && current != null) {
+            current = current.served(now);
+        }
+        if (current != null && current.wasOutage(cluster)) {
+            ServiceTimeline corrected = next.timeline.withDowntimeFrom(current.from(), "all-restarted");
+            return new TimelineRecorder(corrected, next.onset, next.pendingSince, next.reportedAt, null);
+        }
+        return new TimelineRecorder(next.timeline, next.onset, next.pendingSince, next.reportedAt, current);
+    }
+
+    private Instant unprovenSince(ClusterState cluster, Instant now) {
+        return pendingSince != null ? pendingSince : onset.leaderSilentSince(cluster, now);
+    }
+
+    private TimelineRecorder read(
+            ClusterState cluster, Evidence evidence, Service.@Nullable Reason reason, Instant now) {
         Verdict outage = evidence == Evidence.BLIND ? null : cluster.findings().outage();
         Instant round = cluster.findings().lastRoundAt();
         if (outage != null) {
             // A condition that returns within its recovery period keeps its first start.
             Instant since = outage.since().isBefore(reportedAt) ? now : outage.since();
             Instant from = round != null && Condition.ROUND_STALL.isOf(outage) ? round : since;
-            return new TimelineRecorder(down(cluster, from, now, outage.condition()), onset, now, now);
+            return new TimelineRecorder(down(cluster, from, now, outage.condition()), onset, now, now, blackout);
         }
         if (round != null && awaitsRound(cluster, evidence, now)) {
             return decided(down(cluster, round, now, "no-round"), now);
@@ -70,7 +93,7 @@ record TimelineRecorder(
         if (evidence == Evidence.SERVES) {
             return served(cluster, reason == Service.Reason.CANNOT_SEE, now);
         }
-        Instant since = pendingSince != null ? pendingSince : onset.leaderSilentSince(cluster, now);
+        Instant since = unprovenSince(cluster, now);
         if (evidence == Evidence.FAILS) {
             return decided(
                     down(
@@ -85,7 +108,7 @@ record TimelineRecorder(
             return decided(timeline.with(unseen(since, now, Service.Reason.CANNOT_SEE)), now);
         }
         return new TimelineRecorder(
-                timeline, onset, Instants.later(since, FailureOnset.lastWrite(cluster)), reportedAt);
+                timeline, onset, Instants.later(since, FailureOnset.lastWrite(cluster)), reportedAt, blackout);
     }
 
     /** Where rounds are the service, a fault that delays one began with the round before, and only the next round ends it. */
@@ -111,14 +134,23 @@ record TimelineRecorder(
             next = until.isAfter(from) ? down(cluster, from, until, "failover") : next;
         } else if (pendingSince != null && wasUnseen) {
             next = next.with(unseen(pendingSince, now, Service.Reason.CANNOT_SEE));
+        } else if (pendingSince != null && isLongWithoutProof(cluster, pendingSince, now)) {
+            next = next.with(unseen(pendingSince, now, Service.Reason.UNCONFIRMED));
         }
         Instant from = pendingSince == null ? Objects.requireNonNullElse(next.until(), now) : now;
         Period serving = new Period(Kind.SERVING, from, Instants.later(from, now), Serving.SERVING, null);
-        return new TimelineRecorder(next.with(serving), onset.served(cluster, now), null, reportedAt);
+        return new TimelineRecorder(next.with(serving), onset.served(cluster, now), null, reportedAt, blackout);
+    }
+
+    /** Only a gap in service can be unseen: after a failure, the downtime lasts until this proof. Rounds have gaps of their own. */
+    private boolean isLongWithoutProof(ClusterState cluster, Instant since, Instant now) {
+        return timeline.kind() == Kind.SERVING
+                && cluster.findings().lastRoundAt() == null
+                && now.isAfter(since.plus(cluster.plan().staleAfter()));
     }
 
     private TimelineRecorder decided(ServiceTimeline next, Instant now) {
-        return new TimelineRecorder(next, onset, now, reportedAt);
+        return new TimelineRecorder(next, onset, now, reportedAt, blackout);
     }
 
     private ServiceTimeline down(ClusterState cluster, Instant from, Instant until, String evidence) {

@@ -123,8 +123,9 @@ class OutageSimulationTest {
         verifyRecovery();
         assertThat(durations()).singleElement().satisfies(stated -> {
             assertThat(stated.outages()).isOne();
-            // The first two pauses are unseen time.
-            assertThat(stated.downMs()).isCloseTo(200_000, within(15_000L));
+            // It runs for a third of the time, and its pauses are unseen.
+            assertThat(stated.downMs()).isBetween(40_000L, 67_000L);
+            assertThat(stated.downMs() + stated.unseenMs()).isCloseTo(200_000, within(15_000L));
         });
     }
 
