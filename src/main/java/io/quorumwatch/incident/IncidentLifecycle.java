@@ -20,6 +20,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
 import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.health.blindspot.BlindSpots;
+import io.quorumwatch.health.history.RecordView;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.WatchedDcs;
 import io.quorumwatch.incident.StandingChores.Action;
@@ -117,6 +118,11 @@ public final class IncidentLifecycle {
             open = incident.withCauses(
                     barrier.call(CAUSE_FINDING, () -> causeTracker.resume(incident, now), this::undiagnosed));
         }
+    }
+
+    /** After {@link #restore}, adds what the cluster's record has of the time since that snapshot. */
+    void restoreDowntime(RecordView record, Instant snapshotAt) {
+        timer.catchUp(record, snapshotAt);
     }
 
     /** Makes a return of this resolved incident's conditions count as flapping, although another evaluation resolved it. */

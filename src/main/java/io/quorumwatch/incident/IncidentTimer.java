@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.health.history.RecordView;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.ServiceTimeline.Period;
@@ -71,6 +72,26 @@ final class IncidentTimer {
         startedAt = incident.openedAt();
         notBefore = now;
         countedUntil = now;
+    }
+
+    /** The journal has an incident as of its last change. The record also has the time from then until its agent crashed or handed over. */
+    void catchUp(RecordView record, Instant watchedUntil) {
+        RecordView.Uptime since = record.uptime(watchedUntil, record.until());
+        long downMs = since.down().toMillis();
+        long seenMs = downMs + since.serving().toMillis();
+        if (seenMs == 0) {
+            return;
+        }
+        List<RecordView.Outage> outages = record.outages();
+        long begun = outages.stream()
+                .filter(outage -> outage.from().isAfter(watchedUntil))
+                .count();
+        restored = new Durations(
+                restored.downMs() + downMs,
+                restored.degradedMs() + seenMs,
+                Math.max(0, restored.unseenMs() - seenMs),
+                Math.max(restored.outages() + (int) begun, downMs > 0 ? 1 : 0));
+        restoredInOutage = !outages.isEmpty() && outages.get(outages.size() - 1).servingAt() == null;
     }
 
     /** Leaves out a pause of the agent, or a jump of its clock. The timeline has a pause as unseen time. */

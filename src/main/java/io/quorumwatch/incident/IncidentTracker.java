@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.health.history.ClusterRecords;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Successors;
@@ -65,6 +66,7 @@ public final class IncidentTracker extends VerticleBase {
     private final Set<String> queue = new LinkedHashSet<>();
     private Consumer<Incident> publisher = incident -> vertx.eventBus().publish(Addresses.INCIDENT, incident);
     private ErrorBarrier barrier;
+    private ClusterRecords records = new ClusterRecords();
     private @Nullable Alarm batch;
     private boolean scheduled;
     private List<Maintenance> windows = List.of();
@@ -91,6 +93,11 @@ public final class IncidentTracker extends VerticleBase {
     /** Reports its internal errors to the agent's barrier, instead of only logging them. Call before deployment. */
     public void useBarrier(ErrorBarrier shared) {
         barrier = shared;
+    }
+
+    /** Makes a restored incident count the downtime that was recorded after its last change. Call before deployment. */
+    public void useRecords(ClusterRecords shared) {
+        records = shared;
     }
 
     /** Sends incident changes to the consumer instead of the board and the bus. Call before deployment. */
@@ -285,9 +292,13 @@ public final class IncidentTracker extends VerticleBase {
     }
 
     /** Returns the open incident, which the present subscribers do not know yet under this name. */
-    private static @Nullable Incident continueIn(TrackedCluster cluster, ClusterMemory memory, Instant now) {
+    private @Nullable Incident continueIn(TrackedCluster cluster, ClusterMemory memory, Instant now) {
         cluster.restore(memory, now);
         Incident open = cluster.lifecycle().open();
-        return open == null ? null : open.in(IncidentState.CHANGED);
+        if (open == null) {
+            return null;
+        }
+        cluster.lifecycle().restoreDowntime(records.view(open, now), memory.at());
+        return open.in(IncidentState.CHANGED);
     }
 }

@@ -144,7 +144,7 @@ final class ClusterDirectory {
                                 .map(window -> window.describe(now))
                                 .toList());
         json.remove(ClusterSummary.BLIND_SPOTS);
-        json.remove(ShownTimelines.FIELD);
+        SummaryTimeline.removeFrom(json);
         return json.getMap();
     }
 
@@ -184,7 +184,8 @@ final class ClusterDirectory {
                 : watchers.get(0).summary();
     }
 
-    private Set<String> names() {
+    /** Sorted. */
+    Set<String> names() {
         Set<String> names = new TreeSet<>(sources.clusters().all().keySet());
         if (fleet != null) {
             names.addAll(fleet.plans().get().keySet());

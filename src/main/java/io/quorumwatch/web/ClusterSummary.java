@@ -39,7 +39,7 @@ public final class ClusterSummary {
         cluster.members().forEach((name, member) -> signals.put(name, member.signals()));
         List<BlindSpot> missingInputs = BlindSpots.ofVerdicts(cluster.state().plan(), cluster.verdicts(), signals);
         return counts(cluster)
-                .put(ShownTimelines.FIELD, ShownTimelines.encode(cluster.state().timeline()))
+                .mergeIn(SummaryTimeline.encode(cluster.state().timeline()))
                 .put(
                         BLIND_SPOTS,
                         new JsonArray(Stream.concat(missingInputs.stream(), boardSpots.stream())

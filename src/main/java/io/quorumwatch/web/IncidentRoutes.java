@@ -2,9 +2,10 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.incident.IncidentBoard;
+import io.quorumwatch.time.AgentClock;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
-import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** {@code /api/v1/incidents} and {@code /api/v1/blind-spots}: what is wrong and why, and what cannot be judged. */
@@ -12,8 +13,10 @@ final class IncidentRoutes implements RouteSet {
 
     private final WebSources sources;
     private final ClusterDirectory directory;
+    private final AgentClock clock;
 
-    IncidentRoutes(WebSources sources) {
+    IncidentRoutes(WebSources sources, AgentClock clock) {
+        this.clock = clock;
         this.sources = sources;
         directory = new ClusterDirectory(sources);
     }
@@ -21,7 +24,11 @@ final class IncidentRoutes implements RouteSet {
     @Override
     public void mount(Router router) {
         RouteSet.read(router, "/api/v1/incidents", request -> Answer.fromWorker(request, this::all));
-        RouteSet.read(router, "/api/v1/incidents/:id", request -> one(request).to(request.request()));
+        RouteSet.read(router, "/api/v1/incidents/:id", request -> {
+            String id = request.pathParam("id");
+            boolean pretty = Answer.pretty(request);
+            ApiWorker.respond(request, () -> one(id, pretty));
+        });
         RouteSet.read(
                 router,
                 "/api/v1/blind-spots",
@@ -37,15 +44,23 @@ final class IncidentRoutes implements RouteSet {
                         .toList());
     }
 
-    private Answer one(RoutingContext request) {
+    private Answer one(String id, boolean pretty) {
         IncidentBoard.Picture picture = sources.incidents().picture();
-        Incident incident = picture.find(request.pathParam("id"));
+        Incident incident = picture.find(id);
         if (incident == null && sources.fleet() != null) {
-            incident = SupersededIncidents.find(picture, request.pathParam("id"));
+            incident = SupersededIncidents.find(picture, id);
         }
         return incident == null
                 ? Answer.refusal(404, "incident not found", "GET /api/v1/incidents lists open and recent incidents")
-                : Answer.json(200, json(incident).getMap(), Answer.pretty(request));
+                : Answer.json(
+                        200, json(incident).put("timeline", timeline(incident)).getMap(), pretty);
+    }
+
+    private List<JsonObject> timeline(Incident incident) {
+        return IncidentTimeline.of(
+                incident,
+                sources.history().records().view(incident, clock.wall()),
+                sources.incidents().activity().eventsOf(incident.id()));
     }
 
     private JsonObject json(Incident incident) {

@@ -192,6 +192,7 @@ public final class AgentRuntime {
         started = parts.start(atStart.http().enabled() ? face : http.hosted())
                 .compose(done -> parts.startTogether(http.healthPort()))
                 .compose(done -> parts.start(stateKeeper))
+                .compose(done -> parts.start(http.recorder()))
                 .compose(done -> parts.start(backupTracker))
                 .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
                 .compose(done -> parts.startInOrder(outputs.verticles()))

@@ -19,7 +19,6 @@ import io.quorumwatch.web.HostedApi;
 import io.quorumwatch.web.OwnerService;
 import io.quorumwatch.web.RestartAdvisor;
 import io.quorumwatch.web.RouteSet;
-import io.quorumwatch.web.ShownTimelines;
 import io.quorumwatch.web.WebFace;
 import io.quorumwatch.web.WebLimits;
 import io.quorumwatch.web.WebSettings;
@@ -38,6 +37,7 @@ final class HttpAssembly {
 
     private final WebFace face;
     private final HostedApi hosted;
+    private final HistoryRecorder recorder;
     private final @Nullable HealthPort healthPort;
     private final AlertLinks links;
     private final WriteSettings writes;
@@ -57,15 +57,11 @@ final class HttpAssembly {
         links = new AlertLinks(config, web, registered::conditions);
         writes = new WriteSettings(config.http());
         services.add(new AcknowledgementExpiry(outputs.board().activity(), clock));
-        History history = new History();
-        services.add(new HistoryRecorder(
-                history,
-                outputs.snapshot(),
-                outputs.clusterSnapshots(),
-                new ShownTimelines(outputs.clusterSnapshots(), fleet)::at,
-                outputs.stateDirectory(),
-                clock));
-
+        History history = outputs.history();
+        ClusterSamples samples = new ClusterSamples(
+                history.records(), outputs.clusterSnapshots(), outputs.board(), outputs.maintenance()::schedule, fleet);
+        recorder = new HistoryRecorder(
+                history, outputs.snapshot(), outputs.clusterSnapshots(), samples::at, outputs.stateDirectory(), clock);
         LogIntake logs = sources::door;
         if (fleet != null) {
             FleetLogIntake forwarding = new FleetLogIntake(fleet, logs, clock);
@@ -85,6 +81,7 @@ final class HttpAssembly {
                 fleet);
         if (fleet != null) {
             services.add(new OwnerService(served, fleet.transport(), clock));
+            services.add(new RecordExchange(history.records(), fleet.transport(), clock));
         }
 
         GuardCollector decisions = new GuardCollector();
@@ -111,6 +108,11 @@ final class HttpAssembly {
 
     HostedApi hosted() {
         return hosted;
+    }
+
+    /** Starts before the outputs, because a restored incident reads its cluster's record. */
+    HistoryRecorder recorder() {
+        return recorder;
     }
 
     WebFace face() {

@@ -12,6 +12,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.health.history.History;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.incident.journal.Journal;
@@ -49,6 +50,7 @@ final class Outputs {
 
     private final ClusterSnapshots clusterSnapshots = new ClusterSnapshots();
     private final IncidentBoard board = new IncidentBoard();
+    private final History history = new History();
     private final HealthAggregator health;
     private final IncidentTracker incidents;
     private final SelfReport selfReport;
@@ -86,6 +88,7 @@ final class Outputs {
         incidents = new IncidentTracker(
                 board, localHealth::report, inFleet ? localIncidents::update : journal::keep, clock);
         incidents.useBarrier(barrier);
+        incidents.useRecords(history.records());
         if (inFleet) {
             incidents.redirect(localIncidents::update);
         }
@@ -207,6 +210,10 @@ final class Outputs {
 
     ClusterSnapshots clusterSnapshots() {
         return clusterSnapshots;
+    }
+
+    History history() {
+        return history;
     }
 
     IncidentBoard board() {

@@ -380,6 +380,7 @@ paths:
                 properties:
                   from: {type: string, format: date-time}
                   step_seconds: {type: integer}
+                  days_from: {type: string, format: date-time, description: The start of the first of the `days`.}
                   clusters:
                     type: array
                     items:
@@ -389,6 +390,8 @@ paths:
                         intervals:
                           type: string
                           description: "The worst status of each interval: n not ready, a affected, r ready, p ready but partly unobserved, u unobserved."
+                        days: {type: string, description: "The service on each of 30 UTC days: n down at some time, r served, p served but partly unobserved, u unobserved."}
+                        observed_since: {type: string, format: date-time, description: The first observation of the 30 days. Left out if there is none.}
                         ready_seconds: {type: integer}
                         affected_seconds: {type: integer}
                         not_ready_seconds: {type: integer}
@@ -397,7 +400,56 @@ paths:
                           description: How the windows 24h and 30d divide. Time before monitoring began is unseen.
                           additionalProperties:
                             type: object
-                            properties: {serving_seconds: {type: integer}, down_seconds: {type: integer}, unseen_seconds: {type: integer}}
+                            properties:
+                              serving_seconds: {type: integer}
+                              down_seconds: {type: integer}
+                              planned_down_seconds: {type: integer, description: The part of `down_seconds` in maintenance windows that expect an outage.}
+                              unseen_seconds: {type: integer}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/clusters/{cluster}/outages:
+    get:
+      tags: [clusters]
+      summary: The outages and the periods of service of the last 30 days
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: The cluster's record, as any agent of a fleet has it.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [cluster, from, until, outages, periods]
+                properties:
+                  cluster: {type: string}
+                  from: {type: string, format: date-time}
+                  until: {type: string, format: date-time}
+                  outages:
+                    type: array
+                    description: Newest first. Only proof of service separates two.
+                    items:
+                      type: object
+                      required: [from, until, ongoing, down_seconds, unseen_seconds, planned_seconds]
+                      properties:
+                        from: {type: string, format: date-time}
+                        until: {type: string, format: date-time, description: When the cluster was last seen down.}
+                        ongoing: {type: boolean, description: Whether there has been no proof of service since.}
+                        down_seconds: {type: integer}
+                        unseen_seconds: {type: integer, description: The time between its start and the next proof of service in which no agent could tell.}
+                        planned_seconds: {type: integer, description: The part of `down_seconds` in maintenance windows that expect an outage.}
+                        incident: {type: string, description: The id of its incident. Left out if none opened.}
+                  periods:
+                    type: array
+                    description: Contiguous and oldest first, from the first observation to the last.
+                    items:
+                      type: object
+                      required: [from, until, state]
+                      properties:
+                        from: {type: string, format: date-time}
+                        until: {type: string, format: date-time}
+                        state: {type: string, enum: [serving, down, planned, unseen]}
+        "404": {$ref: "#/components/responses/Refusal"}
         "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}/charts:
     get:
@@ -1060,9 +1112,29 @@ components:
           description: Present while an acknowledgement stops the reminders. HTTP API only.
           required: [at, author, note]
           properties: {at: {type: string, format: date-time}, author: {type: string}, note: {type: string}, until: {type: string, format: date-time}}
+        timeline:
+          type: array
+          description: What happened, oldest first. Only in `GET /api/v1/incidents/{id}`.
+          items:
+            type: object
+            required: [at, kind]
+            properties:
+              at: {type: string, format: date-time}
+              kind:
+                type: string
+                description: >-
+                  `down`, `serving`, `unseen`, `member-stopped`, `member-unreachable`, `member-returned`, `member-restarted`, `leader-changed`,
+                  `incident-opened`, `incident-resolved`, or a kind of `events` other than `ended`. Ignore others.
+              subject: {type: string, description: "The member, the new leader, the receiver or the author."}
+              detail: {type: string, description: "The resolution, the message's status or the note."}
+              until: {type: string, format: date-time, description: The end of `down` and `unseen`.}
+              ongoing: {type: boolean, description: "Of `down`, as in the list of outages."}
+              down_seconds: {type: integer, description: "Of `down`, and of the `serving` that ends it."}
+              unseen_seconds: {type: integer, description: Of `down` and `unseen`.}
+              planned_seconds: {type: integer, description: Of `down`.}
         events:
           type: array
-          description: Its timeline, oldest first; left out while that is empty. HTTP API only.
+          description: Its notifications, acknowledgements and ended conditions, oldest first; left out while that is empty. HTTP API only.
           items:
             type: object
             required: [at, kind, subject, detail]

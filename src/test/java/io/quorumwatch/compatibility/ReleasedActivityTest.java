@@ -3,15 +3,16 @@ package io.quorumwatch.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.disk.StateDirectories;
-import io.quorumwatch.health.history.StatusFile;
-import io.quorumwatch.health.history.StatusHistory;
+import io.quorumwatch.health.history.ClusterRecords;
+import io.quorumwatch.health.history.RecordFile;
+import io.quorumwatch.health.history.RecordView;
+import io.quorumwatch.health.history.StatusStrip;
 import io.quorumwatch.incident.activity.ActivityFile;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.activity.IncidentEvent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,13 +53,24 @@ class ReleasedActivityTest {
     @Test
     void restoresThirtyDaysOfAvailability() throws IOException {
         copy("history/status.json");
-        StatusHistory history = new StatusHistory();
+        ClusterRecords released = new ClusterRecords();
+        RecordFile file = new RecordFile(StateDirectories.of(journal), released);
+        file.restore();
+        file.save();
 
-        new StatusFile(StateDirectories.of(journal), history).restore();
+        ClusterRecords converted = new ClusterRecords();
+        new RecordFile(StateDirectories.of(journal), converted).restore();
 
-        assertThat(history.uptime("kv", Duration.ofDays(30), STOPPED))
-                .isEqualTo(new StatusHistory.Uptime(2_587_747, 423, 3830));
-        assertThat(history.uptime("kv", Duration.ofDays(1), STOPPED).downSeconds())
-                .isEqualTo(63);
+        RecordView record = converted.view("kv", STOPPED);
+        RecordView.Uptime month = record.uptime(record.from(), STOPPED);
+        assertThat(month.serving()).hasSeconds(2_587_747);
+        assertThat(month.unseen()).hasSeconds(3830);
+        assertThat(record.outages())
+                .extracting(outage -> outage.uptime().down().toSeconds())
+                .containsExactly(20L, 110L, 230L, 63L);
+        StatusStrip day = StatusStrip.ofDay(record);
+        assertThat(day.intervals()).isEqualTo("r".repeat(95) + "n");
+        assertThat(day.notReady()).hasSeconds(63);
+        assertThat(day.affected()).hasSeconds(6);
     }
 }

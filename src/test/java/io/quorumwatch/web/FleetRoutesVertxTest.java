@@ -194,16 +194,14 @@ class FleetRoutesVertxTest {
     }
 
     @Test
-    void theTimelineComesFromTheOwnerUnlessItIsOfAnOlderRelease() {
-        ShownTimelines timelines =
-                new ShownTimelines(c.clusters, new FleetSources(network.join("d"), () -> view, Map::of));
-        assertThat(timelines.at(Site.START)).hasEntrySatisfying("acme", recent -> {
-            assertThat(recent.agent()).isEqualTo("a");
-            assertThat(recent.starts()).containsEntry(Site.START.getEpochSecond(), ServiceTimeline.Kind.SERVING);
-        });
-        summary.remove(ShownTimelines.FIELD);
-        watchedBy(watcher("a", false));
-        assertThat(timelines.at(Site.START)).isEmpty();
+    void theSummaryKeepsTheTimelineForOlderAgents() throws Exception {
+        assertThat(summary.getJsonObject("timeline").getString(Long.toString(Site.START.getEpochSecond())))
+                .isEqualTo("SERVING");
+        assertThat(SummaryTimeline.decode(summary, Site.START.plusSeconds(9)))
+                .last()
+                .returns(ServiceTimeline.Kind.SERVING, ServiceTimeline.Period::kind)
+                .returns(Site.START.plusSeconds(9), ServiceTimeline.Period::until);
+        assertThat(c.get("/api/v1/clusters").body()).doesNotContain("timeline", "shares_record");
     }
 
     @Test

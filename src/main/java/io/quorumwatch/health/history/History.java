@@ -1,10 +1,10 @@
 package io.quorumwatch.health.history;
 
 /** The history that one agent keeps. */
-public record History(StatusHistory status, ChartHistory charts) {
+public record History(ClusterRecords records, ChartHistory charts) {
 
     /** An empty history. */
     public History() {
-        this(new StatusHistory(), new ChartHistory());
+        this(new ClusterRecords(), new ChartHistory());
     }
 }

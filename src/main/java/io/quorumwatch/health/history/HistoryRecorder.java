@@ -13,7 +13,6 @@ import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -22,35 +21,37 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Samples health and cluster snapshots into the {@link History} on workers, and persists the status history. */
+/** Samples the clusters into the {@link History} on workers, and saves their records when they change. */
 public final class HistoryRecorder extends VerticleBase {
 
-    private static final Duration SAMPLE_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration SAVE_INTERVAL = Duration.ofMinutes(5);
     private static final int DISK_TIMEOUT_SECONDS = 5;
+
     private static final Logger logger = LoggerFactory.getLogger(HistoryRecorder.class);
 
     private final History history;
     private final HealthSnapshot health;
     private final ClusterSnapshots clusters;
-    private final Function<Instant, Map<String, RecentService>> timelines;
-    private final @Nullable StatusFile file;
+    private final Function<Instant, Map<String, ClusterSample>> samples;
+    private final RecordSampler sampler;
+    private final @Nullable RecordFile file;
     private final AgentClock clock;
-    private List<PollLoop> loops = List.of();
+    private @Nullable PollLoop loop;
+    private Future<?> saving = Future.succeededFuture();
 
-    /** Without a journal directory the history is kept in memory only. */
+    /** Without a state directory the history is kept in memory only. The records are restored when it has started. */
     public HistoryRecorder(
             History history,
             HealthSnapshot health,
             ClusterSnapshots clusters,
-            Function<Instant, Map<String, RecentService>> timelines,
+            Function<Instant, Map<String, ClusterSample>> samples,
             @Nullable StateDirectory directory,
             AgentClock clock) {
         this.history = history;
         this.health = health;
         this.clusters = clusters;
-        this.timelines = timelines;
-        file = directory == null ? null : new StatusFile(directory, history.status());
+        this.samples = samples;
+        sampler = new RecordSampler(history.records());
+        file = directory == null ? null : new RecordFile(directory, history.records());
         this.clock = clock;
     }
 
@@ -59,33 +60,40 @@ public final class HistoryRecorder extends VerticleBase {
         PollLoop sampling = new PollLoop(
                 Timers.of(vertx),
                 clock,
-                SAMPLE_INTERVAL,
+                RecordSampler.INTERVAL,
                 tick -> vertx.executeBlocking(this::sample, false)
+                        .onSuccess(sampled -> saveChanges())
                         .onFailure(failure -> logger.error("history_sampling_failed", failure)));
-        // The loop waits for each save, so saves do not pile up behind a hung disk.
-        PollLoop saving = new PollLoop(
-                Timers.of(vertx),
-                clock,
-                SAVE_INTERVAL,
-                tick -> vertx.executeBlocking(this::save).onFailure(HistoryRecorder::warn));
-        loops = List.of(sampling, saving);
-        return bestEffort(this::restore).onSuccess(opened -> {
-            sampling.start(Duration.ZERO, LoopMonitor.PERIOD);
-            saving.start(SAVE_INTERVAL.dividedBy(2));
-        });
+        loop = sampling;
+        return bestEffort(this::restore).onSuccess(restored -> sampling.start(Duration.ZERO, LoopMonitor.PERIOD));
     }
 
     @Override
     public Future<?> stop() {
-        loops.forEach(PollLoop::stop);
-        return bestEffort(this::save);
+        if (loop != null) {
+            loop.stop();
+        }
+        return bestEffort(this::finish);
     }
 
-    private @Nullable Void sample() {
+    private synchronized @Nullable Void sample() {
+        Map<String, ClusterSample> taken = samples.apply(clock.wall());
         Instant now = clock.wall();
-        history.status().sample(health.report(), timelines.apply(now), now);
+        sampler.sample(taken, health.report(), now, clock.nanos());
         history.charts().sample(clusters.all(), now);
         return null;
+    }
+
+    /** One save at a time, so that they do not pile up behind a hung disk. Sampling does not wait for it. */
+    private void saveChanges() {
+        RecordFile store = file;
+        if (store != null && saving.isComplete()) {
+            saving = vertx.executeBlocking(() -> {
+                        store.saveChanges();
+                        return null;
+                    })
+                    .onFailure(HistoryRecorder::warn);
+        }
     }
 
     private @Nullable Void restore() throws IOException {
@@ -95,8 +103,9 @@ public final class HistoryRecorder extends VerticleBase {
         return null;
     }
 
-    private @Nullable Void save() {
+    private @Nullable Void finish() {
         if (file != null) {
+            sample();
             file.save();
         }
         return null;

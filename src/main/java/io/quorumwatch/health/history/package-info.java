@@ -1,4 +1,7 @@
-/** Bounded history for the web UI: 30 days of availability, 24 hours of cluster status and one hour of chart values. Unobserved time stays unknown. */
+/**
+ * What happened to each cluster: one stored record of 30 days, which availability, the status strips, the list of outages and the
+ * timelines of incidents all read, and one hour of chart values. Unobserved time stays unknown.
+ */
 @NullMarked
 package io.quorumwatch.health.history;
 
