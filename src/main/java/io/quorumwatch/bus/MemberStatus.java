@@ -2,6 +2,7 @@ package io.quorumwatch.bus;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param peerCertificates the results for all listed peer URLs, including those of members that do not respond to scrapes
  * @param snapshotsTo the ids of the members to which this member is sending a snapshot, or has just sent one
  * @param checks the latest client check of each kind; a failed scrape has them too
+ * @param attributes the texts that a recovery needs, by name, such as the member's {@code id} and {@code address} among its peers
  */
 public record MemberStatus(
         @Nullable Connection connection,
@@ -34,7 +36,8 @@ public record MemberStatus(
         @Nullable PeerCertificate peerCertificate,
         List<PeerCertificate> peerCertificates,
         List<String> snapshotsTo,
-        List<ClientCheck> checks) {
+        List<ClientCheck> checks,
+        Map<String, String> attributes) {
 
     /** Nothing is known. */
     public static final MemberStatus NONE = of(null);
@@ -47,6 +50,37 @@ public record MemberStatus(
         peerCertificates = peerCertificates == null ? List.of() : List.copyOf(peerCertificates);
         snapshotsTo = snapshotsTo == null ? List.of() : List.copyOf(snapshotsTo);
         checks = checks == null ? List.of() : List.copyOf(checks);
+        attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
+    }
+
+    /** A status without attributes. */
+    public MemberStatus(
+            @Nullable Connection connection,
+            @Nullable Boolean healthy,
+            @Nullable String clusterId,
+            @Nullable List<Peer> members,
+            List<String> knownIds,
+            boolean roleUncertain,
+            @Nullable List<Alarm> alarms,
+            @Nullable String probesUnavailable,
+            @Nullable PeerCertificate peerCertificate,
+            List<PeerCertificate> peerCertificates,
+            List<String> snapshotsTo,
+            List<ClientCheck> checks) {
+        this(
+                connection,
+                healthy,
+                clusterId,
+                members,
+                knownIds,
+                roleUncertain,
+                alarms,
+                probesUnavailable,
+                peerCertificate,
+                peerCertificates,
+                snapshotsTo,
+                checks,
+                Map.of());
     }
 
     /** A status without client checks. */
@@ -120,7 +154,8 @@ public record MemberStatus(
                 peerCertificate,
                 peerCertificates,
                 snapshotsTo,
-                latest);
+                latest,
+                attributes);
     }
 
     /** Whether the latest new connection got no response. */

@@ -149,7 +149,7 @@ public record Declaration(CatalogueEntry entry, Duration interval, Duration time
 
     /** Joins the lines, so that a text block works too. */
     private static String text(String setter, @Nullable String text, int maxLength, List<String> placeholders) {
-        String line = text == null ? "" : text.strip().replaceAll("\\s+", " ");
+        String line = text == null ? "" : text.strip().replaceAll("\\s*[\\t\\v]\\s*", " ");
         if (line.isEmpty() || line.length() > maxLength) {
             throw new IllegalArgumentException(setter + " needs a text of 1 to " + maxLength + " characters");
         }

@@ -122,9 +122,11 @@ final class SnapshotContext implements WatcherContext {
         if (value instanceof Number number && Double.isFinite(number.doubleValue())) {
             return number.doubleValue();
         }
-        return String.valueOf(value)
+        String text = String.valueOf(value);
+        // Without the mark, a command could act on a path that is only the start of the real one.
+        boolean cut = text.codePointCount(0, text.length()) > MAX_TEXT_LENGTH;
+        return (cut ? text.substring(0, text.offsetByCodePoints(0, MAX_TEXT_LENGTH - 1)) + "…" : text)
                 .codePoints()
-                .limit(MAX_TEXT_LENGTH)
                 .map(character -> Character.isISOControl(character) ? ' ' : character)
                 .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
                 .toString();

@@ -150,10 +150,10 @@ final class BuiltInProfiles {
         }
     }
 
-    /** Loads {@code NAME.yaml}, with {@code NAME-runbook.yaml} if there is one. */
+    /** Loads {@code NAME.yaml}, with {@code NAME-runbook.yaml} and {@code NAME-recovery.yaml} if they exist. */
     static ProfileLayer layer(String name) {
         ProfileNode root = Objects.requireNonNull(resource(name + ".yaml"), name);
-        return new ProfileLayer(name, root, resource(name + "-runbook.yaml"));
+        return new ProfileLayer(name, root, resource(name + "-runbook.yaml"), resource(name + "-recovery.yaml"));
     }
 
     private static @Nullable ProfileNode resource(String file) {

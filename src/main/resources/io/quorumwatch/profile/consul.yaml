@@ -54,6 +54,10 @@ signals:
   # 0 after a restart, until the server hears a leader.
   commit-index: [{request: self, field: /Stats/raft/commit_index, zero-is-absent: true}]
   applied-index: [{request: self, field: /Stats/raft/applied_index, zero-is-absent: true}]
+  # Unlike those two, it survives a restart. The log is empty after a recovery, which leaves only a snapshot.
+  log-index:
+    - {request: self, field: /Stats/raft/last_log_index, zero-is-absent: true}
+    - {request: self, field: /Stats/raft/last_snapshot_index}
   fsm-pending: [{request: self, field: /Stats/raft/fsm_pending}]
   leader-silence: [{request: self, field: /Stats/raft/last_contact}]
   log-write-milliseconds:
@@ -76,6 +80,11 @@ signals:
   autopilot-healthy: [{request: autopilot, field: /Healthy, only-when-leading: true, by-one-member: true}]
 
 identity: [{request: self, field: /Config/NodeName}]
+attributes:
+  id: [{request: self, field: /Config/NodeID}]
+  address:
+    - {request: self, query: "contains(Member.Addr, '.') && join(':', [Member.Addr, Member.Tags.port]) || null"}
+    - {request: self, query: "contains(Member.Addr, ':') && join('', ['[', Member.Addr, ']:', Member.Tags.port]) || null"}
 
 peers:
   request: autopilot

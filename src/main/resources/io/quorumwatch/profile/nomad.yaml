@@ -58,6 +58,10 @@ signals:
   # 0 after a restart, until the server hears a leader.
   commit-index: [{request: self, field: /stats/raft/commit_index, zero-is-absent: true}]
   applied-index: [{request: self, field: /stats/raft/applied_index, zero-is-absent: true}]
+  # Unlike those two, it survives a restart. The log is empty after a recovery, which leaves only a snapshot.
+  log-index:
+    - {request: self, field: /stats/raft/last_log_index, zero-is-absent: true}
+    - {request: self, field: /stats/raft/last_snapshot_index}
   fsm-pending: [{request: self, field: /stats/raft/fsm_pending}]
   leader-silence: [{request: self, field: /stats/raft/last_contact}]
   log-write-milliseconds:
@@ -80,6 +84,11 @@ signals:
   jobs-rejected: [{request: scheduler, field: /SchedulerConfig/RejectJobRegistration, only-when-leading: true, by-one-member: true}]
 
 identity: [{request: self, field: /member/Name}]
+attributes:
+  id: [{request: self, field: /member/Tags/id}]
+  address:
+    - {request: self, query: "contains(member.Tags.rpc_addr, '.') && join(':', [member.Tags.rpc_addr, member.Tags.port]) || null"}
+    - {request: self, query: "contains(member.Tags.rpc_addr, ':') && join('', ['[', member.Tags.rpc_addr, ']:', member.Tags.port]) || null"}
 
 peers:
   request: autopilot

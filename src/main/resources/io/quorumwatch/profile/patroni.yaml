@@ -137,6 +137,7 @@ signals:
     - *strict
 
 identity: [{request: status, field: /patroni/name}]
+attributes: {cluster: [{request: status, field: /database_system_identifier}]}
 restart: {start-time: {request: status, field: /postmaster_start_time}}
 
 # For init only. It is no member list, because a dead node disappears from it.

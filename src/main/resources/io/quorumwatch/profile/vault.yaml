@@ -120,6 +120,9 @@ signals:
   max-fds: [{metrics: [process_max_fds]}]
 
 identity: [{metric: vault_raft_storage_stats_term, label: peer_id}]
+attributes:
+  id: [{metric: vault_raft_storage_stats_term, label: peer_id}]
+  cluster: [{request: health, field: /cluster_id}]
 peers:
   - {request: raft, list: /data/config/servers, id: /node_id, voter: /voter, address: /address, only-when-leading: true}
   - {label: node_id, healthy: vault_autopilot_node_healthy, only-when-leading: true, refreshed-every: 10s}

@@ -1,10 +1,11 @@
 package io.quorumwatch.catalogue.runbook;
 
+import static io.quorumwatch.catalogue.runbook.ShellText.quote;
+
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import java.net.URI;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Instructions about one member, as lower-case clauses. Text in backticks can be pasted into a POSIX shell. */
@@ -13,8 +14,6 @@ final class MemberCommands {
     /** How a process, systemd or the kernel reports an exit. Lower case, because {@code journalctl} then ignores case. */
     static final String EXIT_PATTERN =
             "panic|fatal|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart";
-
-    private static final Pattern SHELL_SAFE = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
 
     private final String name;
     private final String host;
@@ -53,10 +52,6 @@ final class MemberCommands {
         logFile = null;
         scraped = true;
         pod = null;
-    }
-
-    static String quote(String text) {
-        return SHELL_SAFE.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 
     private static @Nullable String logSetting(MemberConfig member, String key) {

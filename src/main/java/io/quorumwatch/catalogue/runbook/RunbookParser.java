@@ -23,8 +23,7 @@ import java.util.stream.Collectors;
 /** Merges the generic runbook, the rules of a profile and its runbook sections, base profile first. */
 final class RunbookParser {
 
-    private static final String GENERIC = "generic-runbook.yaml";
-    private static final ProfileNode GENERIC_FILE = generic();
+    private static final ProfileNode GENERIC_FILE = resource("generic-runbook.yaml");
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
 
     private final Catalogue catalogue;
@@ -78,9 +77,9 @@ final class RunbookParser {
         return new Runbook(order.stream().map(causes::get).toList(), shared, remedies);
     }
 
-    private static ProfileNode generic() {
-        try (InputStream in = Objects.requireNonNull(RunbookParser.class.getResourceAsStream(GENERIC), GENERIC)) {
-            return ProfileNode.parse(GENERIC, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+    static ProfileNode resource(String name) {
+        try (InputStream in = Objects.requireNonNull(RunbookParser.class.getResourceAsStream(name), name)) {
+            return ProfileNode.parse(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

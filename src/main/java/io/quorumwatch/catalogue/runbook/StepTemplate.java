@@ -26,8 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class StepTemplate {
 
     /** A shell variable or a Go template in a command is not a placeholder. */
-    private static final Pattern PLACEHOLDER =
-            Pattern.compile("(?<![$%{])\\{((?:log|metric|term):[^}]+|[a-z][a-z0-9_.-]*)}");
+    static final Pattern PLACEHOLDER = Pattern.compile("(?<![$%{])\\{((?:log|metric|term):[^}]+|[a-z][a-z0-9_.-]*)}");
 
     private static final Set<String> VALUES =
             Set.of("member", "host", "url", "cluster", "profile", "leader-name", "threshold");
@@ -108,9 +107,11 @@ public final class StepTemplate {
         }
         String value = value(key, name);
         if (before.chars().filter(character -> character == '`').count() % 2 == 1) {
-            return value == null ? GeneralWording.argument(unqualified(name)) : MemberCommands.quote(value);
+            return value == null
+                    ? GeneralWording.argument(unqualified(name))
+                    : ShellText.value(before.substring(before.lastIndexOf('`') + 1), value);
         }
-        return value == null ? continuing(before, describe(name, before)) : value;
+        return value == null ? continuing(before, describe(name, before)) : ShellText.prose(value);
     }
 
     /** Capitalises the phrase if it starts a sentence. */

@@ -27,14 +27,25 @@ import software.amazon.smithy.jmespath.JmespathException;
  *
  * @param sources by {@link JsonSource#name()}
  * @param peers the peers tables, including those that are read from metrics
+ * @param attributes where the texts are that a recovery needs, by name
  */
-public record JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers, SetupChecks setup) {
+public record JsonSources(
+        RequestPlan plan,
+        Map<String, JsonSource> sources,
+        List<PeerTable> peers,
+        SetupChecks setup,
+        Map<String, IdentityRule> attributes) {
 
     public static final JsonSources NONE = new JsonSources(RequestPlan.NONE, Map.of(), List.of(), SetupChecks.NONE);
 
     public JsonSources {
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
         peers = List.copyOf(peers);
+        attributes = Map.copyOf(attributes);
+    }
+
+    public JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers, SetupChecks setup) {
+        this(plan, sources, peers, setup, Map.of());
     }
 
     public JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers) {

@@ -186,6 +186,7 @@ public record Profile(
         if (identity != null) {
             identity.places().forEach(place -> families.add(place.family()));
         }
+        json.attributes().values().forEach(rule -> rule.places().forEach(place -> families.add(place.family())));
         json.peers().forEach(table -> families.addAll(table.rows().families()));
         if (json.setup().version() != null) {
             families.add(json.setup().version().place().family());

@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.Chart;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.Question;
 import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.config.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
@@ -46,6 +47,7 @@ public final class ProfileFile {
         Diagnoses.validate(catalogue);
         List<Chart> unusedCharts = Chart.of(catalogue);
         List<Question> unusedQuestions = Question.of(catalogue);
+        RecoveryBook unusedPlans = RecoveryBook.of(catalogue);
         RestartPolicy unusedPolicy = RestartPolicy.of(catalogue);
         catalogue.runbook().forEach(file -> RestartPolicy.validateRoles(file, roles.all()));
         RequestParser requests = new RequestParser(layers);
@@ -73,7 +75,8 @@ public final class ProfileFile {
                         new RequestPlan(requests.requests(), path, ChecksParser.parse(layers)),
                         requests.sources(),
                         PeersParser.parse(layers.last("peers"), requests),
-                        SetupChecks.parse(layers, requests)));
+                        SetupChecks.parse(layers, requests),
+                        sources.attributes()));
     }
 
     /** The path of a member's URL unless it is configured. */

@@ -3,7 +3,9 @@ package io.quorumwatch.profile.definition;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,9 +13,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the profile that the file defines
  * @param included the separate runbook file of a built-in profile
+ * @param recovery the separate file with its recovery plans
  */
 public record ProfileLayer(
-        String name, ProfileNode root, @Nullable ProfileNode included) {
+        String name,
+        ProfileNode root,
+        @Nullable ProfileNode included,
+        @Nullable ProfileNode recovery) {
 
     public ProfileLayer {
         root.allowOnly(
@@ -35,6 +41,8 @@ public record ProfileLayer(
                 "group-signals",
                 "links",
                 "identity",
+                "attributes",
+                "recovery",
                 "restart",
                 "logs",
                 "log-fields",
@@ -56,14 +64,18 @@ public record ProfileLayer(
                 "restart-advice");
     }
 
+    public ProfileLayer(String name, ProfileNode root, @Nullable ProfileNode included) {
+        this(name, root, included, null);
+    }
+
     /** A file with its runbook sections inline. */
     public ProfileLayer(String name, ProfileNode root) {
         this(name, root, null);
     }
 
-    /** The files that can have runbook sections: this one, then the included one. */
+    /** The files that can have runbook sections: this one, then the separate ones. */
     List<ProfileNode> runbook() {
-        return included == null ? List.of(root) : List.of(root, included);
+        return Stream.of(root, included, recovery).filter(Objects::nonNull).toList();
     }
 
     /** Returns the files that this one extends, base first, followed by this one. {@code resolve} looks up an {@code extends} value. */

@@ -189,6 +189,13 @@ record Sources(Layers layers, RequestParser requests) {
         return places.isEmpty() ? null : new IdentityRule(places);
     }
 
+    Map<String, IdentityRule> attributes() {
+        layers.all("attributes").forEach(section -> section.allowOnly("id", "address", "cluster"));
+        Map<String, IdentityRule> attributes = new HashMap<>();
+        layers.merged("attributes").forEach((name, places) -> attributes.put(name, identity(places.nonEmpty())));
+        return attributes;
+    }
+
     RestartRule restart() {
         layers.all("restart")
                 .forEach(entry -> entry.allowOnly("start-time", "counters", "application-counters", "vanishing"));

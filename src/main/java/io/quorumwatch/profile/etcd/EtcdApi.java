@@ -56,8 +56,6 @@ final class EtcdApi implements ProbePlan.MemberList {
             "etcd serves metrics at --listen-metrics-urls and --listen-client-http-urls: port 9978 on OpenShift, port 2383 on Talos, and "
                     + "port 2381 on k3s and RKE2, whose servers need --etcd-expose-metrics");
 
-    private EtcdApi() {}
-
     static ProbePlan overGrpc(int port) {
         return new ProbePlan(
                 List.of(CONNECT, MEMBERS, READ, STATUS, ALARMS),

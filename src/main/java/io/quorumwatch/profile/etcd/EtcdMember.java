@@ -8,6 +8,7 @@ import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.ProbeResult;
@@ -43,6 +44,7 @@ final class EtcdMember {
     private ProbeReport report = ProbeReport.NONE;
     private @Nullable String identity;
     private @Nullable String peerUrl;
+    private Map<String, String> attributes = Map.of();
 
     /** The last role that was confirmed; null if none was. */
     private @Nullable Boolean learner;
@@ -100,7 +102,9 @@ final class EtcdMember {
                 probeProblem(connection),
                 own,
                 certificates,
-                snapshotsTo(reading, page));
+                snapshotsTo(reading, page),
+                List.of(),
+                attributes);
         return reading.with(signals.build(), status);
     }
 
@@ -169,6 +173,23 @@ final class EtcdMember {
                 peerUrl = peer.peerUrl();
             }
         }
+        if (latest != null && report.members() != null) {
+            attributes = clientUrl(latest);
+        }
+    }
+
+    /** A URL that several members advertise is a load balancer's, and may lead to another member. */
+    private Map<String, String> clientUrl(ProbeResult latest) {
+        Map<String, List<String>> urls = new EtcdApi().urls(latest);
+        return urls.getOrDefault(identity, List.of()).stream()
+                .filter(url -> urls.values().stream()
+                                .filter(each -> each.contains(url))
+                                .count()
+                        == 1)
+                .flatMap(url -> UrlHost.origin(url).stream())
+                .findFirst()
+                .map(url -> Map.of("url", url.toString()))
+                .orElse(Map.of());
     }
 
     private void updateRole(MemberReading reading, PageIndex page) {

@@ -46,6 +46,9 @@ final class ClusterPeers {
     /** The latest member list. It outlasts its leader, because it matters most when there is none. */
     private @Nullable List<MemberStatus.Peer> listed;
 
+    /** From the latest leader, by id. */
+    private Map<String, String> addresses = Map.of();
+
     private @Nullable Follower lastLeader;
     private double lastTerm = Double.NaN;
 
@@ -160,6 +163,7 @@ final class ClusterPeers {
         List<MemberStatus.Peer> own = withLeader(name, member, member.report.members());
         if (own != null && (listed == null || member.equals(leader))) {
             listed = own;
+            addresses = member.report.addresses();
         }
         if (listed == null && member.signals.isTrue(Signal.LEADS)) {
             signals.set(Signal.MEMBERS_NEEDED, needed.read(member.signals, member.report));
@@ -237,6 +241,12 @@ final class ClusterPeers {
     }
 
     /** Until a member has shown its id, its configured name stands in. */
+    /** The member's address in the member list; null if that has none. */
+    @Nullable
+    String addressOf(String member) {
+        return addresses.get(idOf(member));
+    }
+
     private String idOf(String member) {
         return Objects.requireNonNullElse(names.identityOf(member), member);
     }

@@ -267,17 +267,42 @@ public final class ClusterReader implements LookReader {
                 derivation.complaint() == null || look.member().metrics() == null
                         ? derivation.complaint()
                         : Urls.scrub(derivation.complaint(), look.member().metrics()),
-                status(look, listed));
+                status(look, listed, attributes(member, page)));
         return deriver.enrich(reading, look, page);
     }
 
-    private static MemberStatus status(Look look, @Nullable List<MemberStatus.Peer> listed) {
+    private static MemberStatus status(
+            Look look, @Nullable List<MemberStatus.Peer> listed, Map<String, String> attributes) {
         MemberStatus.Connection connection =
                 look.probe() == null ? null : look.probe().connection();
         String rejected = RejectedRequests.describe(look.responses());
-        return connection == null && listed == null && rejected == null
+        return connection == null && listed == null && rejected == null && attributes.isEmpty()
                 ? MemberStatus.NONE
-                : new MemberStatus(connection, null, null, listed, List.of(), false, null, rejected);
+                : new MemberStatus(
+                        connection,
+                        null,
+                        null,
+                        listed,
+                        List.of(),
+                        false,
+                        null,
+                        rejected,
+                        null,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        attributes);
+    }
+
+    private Map<String, String> attributes(String member, PageIndex page) {
+        Map<String, String> attributes = new HashMap<>();
+        profile.json()
+                .attributes()
+                .forEach((name, rule) -> attributes.compute(name, (key, absent) -> textOn(page, rule)));
+        if (peers != null) {
+            attributes.computeIfAbsent("address", key -> peers.addressOf(member));
+        }
+        return attributes;
     }
 
     private Signals.Builder signals(Look look, PageIndex page, Derivation derivation, MemberMemory memory) {
@@ -393,14 +418,16 @@ public final class ClusterReader implements LookReader {
     /** Whose page it is; null where it does not say so. */
     private @Nullable String identityOn(PageIndex page) {
         IdentityRule rule = profile.identity();
-        if (rule == null) {
-            return null;
-        }
+        String identity = rule == null ? null : textOn(page, rule);
+        return identity == null ? null : Peers.canonical(identity);
+    }
+
+    private static @Nullable String textOn(PageIndex page, IdentityRule rule) {
         for (IdentityRule.Place place : rule.places()) {
             for (Sample sample : page.samples(place.family())) {
-                String identity = sample.labels().get(place.label());
-                if (identity != null) {
-                    return Peers.canonical(identity);
+                String text = sample.labels().get(place.label());
+                if (text != null) {
+                    return text;
                 }
             }
         }

@@ -68,6 +68,19 @@ record PeerReport(List<Table> tables, @Nullable List<MemberStatus.Peer> members)
         return first(id, PeerTable.Row::index, table -> Double.NaN);
     }
 
+    /** Where each member's peers connect to it, for those of which a row says so. */
+    Map<String, String> addresses() {
+        Map<String, String> addresses = new TreeMap<>();
+        for (Table table : tables) {
+            table.rows().forEach((id, row) -> {
+                if (row.address() != null) {
+                    addresses.putIfAbsent(id, row.address());
+                }
+            });
+        }
+        return addresses;
+    }
+
     /** Whether each peer is healthy, for those of which a row says so. */
     Map<String, Boolean> health() {
         Map<String, Boolean> health = new TreeMap<>();

@@ -1,0 +1,131 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.bus.Word;
+import io.quorumwatch.catalogue.Catalogue;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The plans with which a profile's clusters recover from lost members.
+ *
+ * @param values texts that differ between profiles which share a step, by placeholder
+ * @param variables what each shell variable of the commands stands for
+ */
+public record RecoveryBook(
+        Data data, Map<Loss, Plan> plans, Map<String, String> values, Map<String, String> variables) {
+
+    /** The case that a plan is for. */
+    public enum Loss implements Word {
+        /** The cluster serves without the lost members. */
+        REPLACE,
+        LOST_MAJORITY,
+        /** No member leads, in a system that needs no majority. */
+        LOST_PRIMARY,
+        LOST_DCS,
+        NO_SURVIVOR,
+        /** The plan starts from one survivor, and the agent cannot tell which is newest. */
+        FIND_NEWEST;
+
+        @Override
+        public String word() {
+            return Word.super.word().replace('_', '-');
+        }
+    }
+
+    /** Members, by their part in a plan. */
+    public enum Group implements Word {
+        LOST,
+        SURVIVORS,
+        /** The member whose data the cluster continues with. */
+        SOURCE,
+        /** The survivors except the source. */
+        OTHERS,
+        /** The lost members and the survivors, except the source. */
+        REST,
+        /** As many lost voters as the survivors lack for a majority. */
+        NEEDED,
+        /** The other lost members. */
+        SPARE,
+        /** The one that the enclosing step has reached. */
+        MEMBER
+    }
+
+    /** What the operator does with the host's own service manager. */
+    public enum Control implements Word {
+        START,
+        STOP
+    }
+
+    /**
+     * How a member shows which data it has.
+     *
+     * @param position the signals that order members, most significant first; the first is the position that a plan states
+     * @param name what the position is called
+     * @param unit what the difference of two positions counts; null if it means nothing
+     * @param neverFalls whether any fall of the position proves that the data is gone
+     * @param history a signal that must be equal for two positions to be comparable
+     * @param present a signal that says whether a member without a position has data
+     * @param minorityLeads whether a member can lead without a majority
+     * @param identityIsId whether a member's identity is also its id in a change of membership
+     * @param scrapesClientUrl whether a member's scrape URL is also that of its API
+     */
+    public record Data(
+            List<String> position,
+            String name,
+            @Nullable String unit,
+            boolean neverFalls,
+            @Nullable String history,
+            @Nullable String present,
+            boolean minorityLeads,
+            boolean identityIsId,
+            boolean scrapesClientUrl) {}
+
+    /**
+     * A procedure. Without steps it is only a summary with links.
+     *
+     * @param byElection whether an election picks the newest survivor, so that the plan needs no source
+     * @param maxSurvivors with more survivors, the steps do not apply
+     * @param links URLs by title
+     */
+    public record Plan(
+            String summary, boolean byElection, int maxSurvivors, Map<String, String> links, List<Step> steps) {}
+
+    /**
+     * One instruction, or a sequence of steps.
+     *
+     * @param members on whom the instruction is carried out, or for whom the sequence is repeated; null for neither
+     * @param requires what must hold for the step's first member: {@link #LISTED}, or a signal that is above 0
+     * @param unless what must not
+     * @param repeat whether the command may fail until the cluster is ready for it
+     */
+    public record Step(
+            String key,
+            @Nullable Group members,
+            List<String> requires,
+            List<String> unless,
+            String text,
+            @Nullable Control control,
+            @Nullable String command,
+            boolean repeat,
+            List<Step> sequence) {
+
+        /** The cluster's member list still has the member. */
+        public static final String LISTED = "listed";
+    }
+
+    /** The plans of a profile, parsed and validated on first use. */
+    public static RecoveryBook of(Catalogue catalogue) {
+        return catalogue.parsed(RecoveryBook.class, RecoveryParser::parse);
+    }
+
+    /** Replaces each placeholder once. The function gets the template before the placeholder, and its name. */
+    public static String fill(String template, BiFunction<String, String, String> value) {
+        return StepTemplate.PLACEHOLDER
+                .matcher(template)
+                .replaceAll(match ->
+                        Matcher.quoteReplacement(value.apply(template.substring(0, match.start()), match.group(1))));
+    }
+}

@@ -1,0 +1,192 @@
+package io.quorumwatch.catalogue.runbook;
+
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Control;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Data;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Group;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Step;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Merges the shared steps with the {@code recovery} sections of a profile. A later file replaces entries with the same key. */
+final class RecoveryParser {
+
+    private static final ProfileNode SHARED = RunbookParser.resource("generic-recovery.yaml");
+    private static final List<String> OF_CLUSTER = List.of("cluster", "peers-json", "term:member", "term:members");
+    private static final List<String> OF_MEMBER = List.of("name", "id", "address", "url");
+
+    /** Bounds a plan whose sequences name each other many times. */
+    private static final int MAX_STEPS = 500;
+
+    private final Catalogue catalogue;
+    private final List<ProfileNode> sections;
+    private final Map<String, ProfileNode> steps;
+    private final Map<String, String> values;
+    private final Set<String> enclosing = new HashSet<>();
+    private int parsedSteps;
+
+    private RecoveryParser(Catalogue catalogue) {
+        this.catalogue = catalogue;
+        sections = Stream.concat(Stream.of(SHARED), catalogue.runbook().stream())
+                .map(file -> file.get("recovery"))
+                .toList();
+        sections.forEach(section -> section.allowOnly("data", "values", "variables", "steps", "plans"));
+        steps = merged("steps");
+        values = texts(merged("values"));
+    }
+
+    static RecoveryBook parse(Catalogue catalogue) {
+        return new RecoveryParser(catalogue).parse();
+    }
+
+    private RecoveryBook parse() {
+        sections.forEach(section -> section.get("plans")
+                .allowOnly(Stream.of(Loss.values()).map(Loss::word).toArray(String[]::new)));
+        Map<String, ProfileNode> declared = merged("plans");
+        Map<Loss, Plan> plans = new EnumMap<>(Loss.class);
+        for (Loss loss : Loss.values()) {
+            ProfileNode plan = declared.get(loss.word());
+            if (plan != null && !plan.isAbsent()) {
+                plans.put(loss, plan(plan));
+            }
+        }
+        ProfileNode data = sections.stream()
+                .map(section -> section.get("data"))
+                .reduce((earlier, later) -> later.isAbsent() ? earlier : later)
+                .orElseThrow();
+        return new RecoveryBook(data(data), Collections.unmodifiableMap(plans), values, texts(merged("variables")));
+    }
+
+    private Map<String, ProfileNode> merged(String key) {
+        Map<String, ProfileNode> entries = new LinkedHashMap<>();
+        sections.forEach(section -> entries.putAll(section.get(key).entries()));
+        return entries;
+    }
+
+    private static Map<String, String> texts(Map<String, ProfileNode> entries) {
+        Map<String, String> texts = new LinkedHashMap<>();
+        entries.forEach((key, node) -> texts.put(key, node.text().strip()));
+        return Collections.unmodifiableMap(texts);
+    }
+
+    private Data data(ProfileNode node) {
+        node.allowOnly(
+                "position",
+                "name",
+                "unit",
+                "never-falls",
+                "history",
+                "present",
+                "minority-leads",
+                "identity-is-id",
+                "scrapes-client-url");
+        return new Data(
+                node.get("position").items().stream().map(this::signal).toList(),
+                node.has("name") ? node.get("name").text() : "position",
+                node.get("unit").optionalText(),
+                node.get("never-falls").flag(),
+                node.has("history") ? signal(node.get("history")) : null,
+                node.has("present") ? signal(node.get("present")) : null,
+                node.get("minority-leads").flag(),
+                node.get("identity-is-id").flag(),
+                node.get("scrapes-client-url").flag());
+    }
+
+    private String signal(ProfileNode node) {
+        if (!catalogue.hasSignal(node.text())) {
+            throw node.invalid("a signal that this profile defines or inherits");
+        }
+        return node.text();
+    }
+
+    private Plan plan(ProfileNode node) {
+        node.allowOnly("summary", "by-election", "max-survivors", "links", "steps");
+        return new Plan(
+                template(node.get("summary"), false),
+                node.get("by-election").flag(),
+                node.has("max-survivors")
+                        ? (int) Math.min(node.get("max-survivors").wholeNumber(), Integer.MAX_VALUE)
+                        : Integer.MAX_VALUE,
+                texts(node.get("links").entries()),
+                sequence(node.get("steps"), false));
+    }
+
+    private List<Step> sequence(ProfileNode names, boolean hasMember) {
+        List<Step> sequence = new ArrayList<>();
+        for (ProfileNode name : names.items()) {
+            String key = name.oneOf(steps.keySet(), "step");
+            if (!enclosing.add(key) || ++parsedSteps > MAX_STEPS) {
+                throw name.invalid("steps that do not contain themselves, and at most " + MAX_STEPS + " in all");
+            }
+            sequence.add(step(key, steps.getOrDefault(key, name), hasMember));
+            enclosing.remove(key);
+        }
+        return List.copyOf(sequence);
+    }
+
+    private Step step(String key, ProfileNode node, boolean hasMember) {
+        boolean isSequence = node.keys().contains("steps");
+        if (isSequence) {
+            node.allowOnly("for", "if", "unless", "steps");
+        } else {
+            node.allowOnly("on", "if", "unless", "text", "do", "run", "repeat");
+        }
+        Group group = group(node.get(isSequence ? "for" : "on"), hasMember);
+        boolean bound = hasMember || group != null;
+        if (!bound && (node.has("if") || node.has("unless") || node.has("do"))) {
+            throw node.invalid("no member", "on or for, which if, unless and do apply to");
+        }
+        return new Step(
+                key,
+                group == null && hasMember ? Group.MEMBER : group,
+                conditions(node.get("if")),
+                conditions(node.get("unless")),
+                isSequence ? "" : template(node.get("text"), bound),
+                node.has("do") ? node.get("do").oneOf(List.of(Control.values()), Control.START) : null,
+                node.has("run") ? template(node.get("run"), bound) : null,
+                node.get("repeat").flag(),
+                sequence(node.get("steps"), bound));
+    }
+
+    private static @Nullable Group group(ProfileNode node, boolean hasMember) {
+        List<Group> allowed = Stream.of(Group.values())
+                .filter(group -> hasMember || group != Group.MEMBER)
+                .toList();
+        return node.isAbsent() ? null : node.oneOf(allowed, Group.MEMBER);
+    }
+
+    private List<String> conditions(ProfileNode list) {
+        return list.items().stream()
+                .map(item -> item.text().equals(Step.LISTED) ? Step.LISTED : signal(item))
+                .toList();
+    }
+
+    private String template(ProfileNode node, boolean hasMember) {
+        Set<String> known = new HashSet<>(OF_CLUSTER);
+        known.addAll(values.keySet());
+        known.addAll(List.of("source", "lost", "survivors"));
+        OF_MEMBER.forEach(name -> known.add("source." + name));
+        if (hasMember) {
+            known.add("member");
+            known.addAll(OF_MEMBER);
+        }
+        String template = node.text().strip();
+        StepTemplate.PLACEHOLDER.matcher(template).results().forEach(match -> {
+            if (!known.contains(match.group(1))) {
+                throw node.unknown("placeholder", match.group(1), known);
+            }
+        });
+        return template;
+    }
+}

@@ -1,0 +1,68 @@
+# Steps that the recovery plans of several profiles share. A changed step must pass a drill again; see the manual's fault lab.
+
+recovery:
+  variables:
+    BACKUP_DIR: a new directory on that host, outside the data directory, with room for a copy of the data
+    ID: the id of {member}
+    NAME: the name that the cluster uses for {member}
+    ADDRESS: the address at which the peers of {member} connect to it
+    URL: the client URL of {member}
+
+  steps:
+    hold:
+      text: >-
+        Hold back whatever starts or replaces {term:members} by itself, such as an autoscaling group, configuration management or a service
+        manager's restarts.
+    fence:
+      on: lost
+      do: stop
+      text: >-
+        Fence {member}: stop the service or any replacement that runs there, and disable its start at boot. If you cannot reach a host,
+        power it off or cut it off from peers and clients. Keep any disk that is left.
+    stop-survivors:
+      on: survivors
+      do: stop
+      text: Stop {member}.
+    copy-data:
+      on: survivors
+      text: On {member}, copy the data.
+      run: mkdir -p "${BACKUP_DIR:?}" && mkdir "$BACKUP_DIR/data" && cp -a "${DATA_DIR:?}/." "$BACKUP_DIR/data"
+    release:
+      text: >-
+        Check that `quorumwatch status` shows {cluster} healthy. Enable what you disabled or held back, and take a new backup. Never start a
+        {term:member} on data that this plan has set aside or fenced.
+
+    # HashiCorp's Raft library, in Vault, Consul and Nomad.
+    peers-json:
+      steps: [hold, fence, before-stop, stop-survivors, copy-data, write-peers, start-survivors, await-leader, grow, release]
+    before-stop: {steps: []}
+    write-peers:
+      on: survivors
+      text: On {member}, write the new member list. The next start commits every entry in the log, even of writes that had failed.
+      run: test -s "${DATA_DIR:?}/{raft-directory}/{raft-file}" && printf '%s\n' {peers-json} > "$DATA_DIR/{raft-directory}/peers.json"
+    start-survivors:
+      on: survivors
+      do: start
+      text: Start {member}.
+    await-leader:
+      on: source
+      repeat: true
+      text: On {member}, check that there is a leader, and that the list has only {survivors}.
+      run: "{client} operator raft list-peers | grep -w leader && {client} operator raft list-peers"
+    replace-peers: {steps: [hold, fence, remove-peers, grow, release]}
+    remove-peers: {for: lost, if: listed, steps: [remove-peer]}
+    grow: {for: lost, steps: [set-aside, join, await-voter]}
+    set-aside:
+      text: On the host that replaces {member}, move any Raft data aside.
+      run: >-
+        [ ! -e "${DATA_DIR:?}/{raft-directory}" ] || mv "$DATA_DIR/{raft-directory}" "$DATA_DIR/{raft-directory}.old-$(date +%s)"
+    join:
+      do: start
+      text: >-
+        Start {member} with its name {name}, and let it join {survivors}. It must not have `bootstrap = true` or `bootstrap_expect = 1`,
+        with which it would start a cluster of its own.
+    await-voter:
+      repeat: true
+      text: Check that {member} votes before you continue.
+      run: >-
+        {client} operator raft list-peers | awk -v name={name} '$1 == name' | grep -w true

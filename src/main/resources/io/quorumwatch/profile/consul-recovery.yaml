@@ -1,0 +1,35 @@
+recovery:
+  data: {position: [log-index], name: log index, unit: entries}
+  # Without peers.info, a server deletes peers.json unread.
+  values: {client: consul, raft-directory: raft, raft-file: peers.info}
+
+  variables:
+    DATA_DIR: the server's data_dir
+    ID: the content of the file node-id in the data_dir of {member}, or its ID in `consul operator raft list-peers`
+    NAME: the node_name of {member}
+    ADDRESS: the IP address and server port of {member}, usually IP:8300
+
+  plans:
+    replace:
+      summary: Remove {lost}, and start a replacement with the same name. The cluster keeps serving.
+      links: {Consul's commands: "https://developer.hashicorp.com/consul/commands/operator/raft"}
+      steps: [client, replace-peers]
+    lost-majority:
+      summary: Make {survivors} the whole cluster with peers.json, and then add new servers.
+      links: {Consul's procedure: "https://developer.hashicorp.com/consul/docs/manage/disaster-recovery"}
+      by-election: true
+      max-survivors: 2
+      steps: [client, peers-json]
+    no-survivor:
+      summary: Fence the old servers, build a new cluster and restore a snapshot into it. Then set the agents' tokens again.
+      links: {Consul's procedure: "https://developer.hashicorp.com/consul/docs/manage/disaster-recovery/backup-restore"}
+
+  steps:
+    client:
+      text: >-
+        On each host, point the consul command at the local server, with a management token (CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN and the TLS
+        variables).
+    remove-peer:
+      text: On {source}, remove {member} by its id, unless autopilot has done so.
+      run: >-
+        peers=$(consul operator raft list-peers) && case $peers in *{id}*) consul operator raft remove-peer -id={id};; esac

@@ -1,0 +1,33 @@
+recovery:
+  data: {position: [log-index], name: log index, unit: entries}
+  # Without peers.info, a server deletes peers.json unread.
+  values: {client: nomad, raft-directory: raft, raft-file: peers.info}
+
+  variables:
+    DATA_DIR: the directory server in the agent's data_dir, or server.data_dir if that is set
+    ID: the content of the file node-id in the DATA_DIR of {member}, or its ID in `nomad operator raft list-peers`
+    NAME: the name of {member} with its region, such as server-1.global
+    ADDRESS: the IP address and RPC port of {member}, usually IP:4647
+
+  plans:
+    replace:
+      summary: Remove {lost}, and start a replacement with the same name. The cluster keeps serving.
+      links: &guide {Nomad's procedure: "https://developer.hashicorp.com/nomad/docs/manage/outage-recovery"}
+      steps: [client, replace-peers]
+    lost-majority:
+      summary: Make {survivors} the whole cluster with peers.json, and then add new servers.
+      links: *guide
+      by-election: true
+      max-survivors: 2
+      steps: [client, peers-json]
+    no-survivor:
+      summary: Fence the old servers, build a new cluster and restore a snapshot into it. Before Nomad 1.9, that also needs the keystore.
+      links: *guide
+
+  steps:
+    client:
+      text: On each host, point the nomad command at the local server, with a management token (NOMAD_ADDR, NOMAD_TOKEN and the TLS variables).
+    remove-peer:
+      text: On {source}, remove {member} by its id, unless autopilot has done so.
+      run: >-
+        peers=$(nomad operator raft list-peers) && case $peers in *{id}*) nomad operator raft remove-peer -peer-id={id};; esac
