@@ -208,6 +208,10 @@ final class Site implements AutoCloseable {
                 })));
     }
 
+    History history() {
+        return sources.history();
+    }
+
     int port() {
         return face.actualPort();
     }

@@ -11,32 +11,38 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** One agent's record of the cluster {@code acme}, whose service and health a test dictates second by second. */
-final class SampledCluster {
+public final class SampledCluster {
 
     static final Instant START = Instant.parse("2026-05-01T12:00:00Z");
 
-    final ClusterRecords records = new ClusterRecords();
-    Instant now;
+    public final ClusterRecords records;
+    public Instant now;
     ServiceTimeline timeline = ServiceTimeline.EMPTY;
     HealthStatus status = HealthStatus.READY;
     String reason;
     boolean disputed;
-    boolean planned;
-    Incident incident;
+    public boolean planned;
+    public Incident incident;
 
-    private final RecordSampler sampler = new RecordSampler(records);
+    private final RecordSampler sampler;
     private long nanos;
 
     SampledCluster(Instant start) {
+        this(new ClusterRecords(), start);
+    }
+
+    public SampledCluster(ClusterRecords records, Instant start) {
+        this.records = records;
+        sampler = new RecordSampler(records);
         now = start;
         sample();
     }
 
-    void serves(int seconds) {
+    public void serves(int seconds) {
         pass(ServiceTimeline.Kind.SERVING, seconds);
     }
 
-    void fails(int seconds) {
+    public void fails(int seconds) {
         pass(ServiceTimeline.Kind.DOWN, seconds);
     }
 
@@ -47,7 +53,7 @@ final class SampledCluster {
     }
 
     /** Lets time pass with one sample at its end. */
-    void leap(ServiceTimeline.Kind kind, Duration length) {
+    public void leap(ServiceTimeline.Kind kind, Duration length) {
         timeline = timeline.with(new ServiceTimeline.Period(kind, now, now.plus(length), "", null));
         now = now.plus(length);
         nanos += length.toNanos();
@@ -61,7 +67,7 @@ final class SampledCluster {
         timeline = ServiceTimeline.EMPTY;
     }
 
-    RecordView view() {
+    public RecordView view() {
         return records.view("acme", now);
     }
 
