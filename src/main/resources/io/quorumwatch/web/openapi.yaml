@@ -521,6 +521,7 @@ paths:
             application/json:
               schema: {$ref: "#/components/schemas/Incident"}
         "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/incidents/{id}/acknowledge:
     post:
       tags: [clusters]

@@ -118,6 +118,7 @@ class IncidentRoutesVertxTest {
         JsonObject shown = site.json(PATH + "/" + incident.id());
         assertThat(shown.getJsonObject("impact").remove("summary")).isEqualTo("acme may not be serving.");
         assertThat(shown.remove("step")).isNotNull();
+        assertThat(shown.remove("timeline")).isNotNull();
         assertThat(((JsonObject) shown.remove("message")).getString("title")).startsWith("acme may not be serving");
         String summary = "acme may not be serving: round-stall. The cause is not proven.";
         assertThat(shown).isEqualTo(new JsonObject(JsonForm.of(incident.withSummary(summary))));

@@ -37,7 +37,9 @@ enum ObservedStatus {
 
     private static ObservedStatus of(ComponentHealth component) {
         if (component.status().healthy()) {
-            return component.status() == HealthStatus.READY ? READY : AFFECTED;
+            // A watcher that has not run yet, such as that of backups, has found nothing wrong.
+            boolean starting = UnknownReason.NOT_LOOKED_YET.word().equals(component.reason());
+            return component.status() == HealthStatus.READY || starting ? READY : AFFECTED;
         }
         return UNSEEN.contains(String.valueOf(component.reason())) ? UNKNOWN : NOT_READY;
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.health.history;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.disk.FormatVersion;
 import io.quorumwatch.disk.StateDirectory;
@@ -12,11 +13,15 @@ public final class RecordFile {
 
     private static final int VERSION = 2;
 
+    /** Each this many bytes postpone the next save by one sample, which limits the writes of an agent with thousands of clusters. */
+    private static final int BYTES_PER_SAMPLE = 500_000;
+
     private record Content(int formatVersion, Map<String, ClusterRecord> records) {}
 
     private final StateDirectory directory;
     private final ClusterRecords records;
     private final StateFile<Map<String, ClusterRecord>> file;
+    private final AtomicInteger postponed = new AtomicInteger();
     private volatile long savedRevision = -1;
 
     public RecordFile(StateDirectory directory, ClusterRecords records) {
@@ -48,12 +53,18 @@ public final class RecordFile {
     /** Replaces the file. A failed write is retried. */
     public void save() {
         savedRevision = records.revision();
-        file.saveEventually(() -> RecordCodec.MAPPER.writeValueAsBytes(new Content(VERSION, records.snapshot())));
+        file.saveEventually(this::encode);
     }
 
-    /** Like {@link #save}, unless the records have only grown a little since. */
+    private byte[] encode() throws IOException {
+        byte[] content = RecordCodec.MAPPER.writeValueAsBytes(new Content(VERSION, records.snapshot()));
+        postponed.set(content.length / BYTES_PER_SAMPLE);
+        return content;
+    }
+
+    /** Like {@link #save}, unless the records have only grown a little since. Call it after each sample. */
     public void saveChanges() {
-        if (savedRevision != records.revision()) {
+        if (postponed.getAndUpdate(samples -> Math.max(0, samples - 1)) == 0 && savedRevision != records.revision()) {
             save();
         }
     }

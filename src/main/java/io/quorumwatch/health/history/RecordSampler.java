@@ -63,7 +63,7 @@ public final class RecordSampler {
         Instant since = elapsed.compareTo(MAX_AGE) > 0 ? now : sampledAt;
         Map<String, ObservedStatus> statuses =
                 report.generatedAt().isBefore(now.minus(MAX_AGE)) ? Map.of() : ObservedStatus.ofClusters(report);
-        observations.keySet().retainAll(samples.keySet());
+        endObservationsWithout(samples);
         samples.forEach((cluster, sample) ->
                 add(cluster, sample, statuses.getOrDefault(cluster, ObservedStatus.UNKNOWN), since, now));
         sampledAt = now;
@@ -84,9 +84,22 @@ public final class RecordSampler {
         lastStepMs = undoes ? 0 : stepMs;
     }
 
+    /** The last seconds before a handover would otherwise never be shared. A renamed cluster's observation has moved with its record. */
+    private void endObservationsWithout(Map<String, ClusterSample> samples) {
+        Map.copyOf(observations).forEach((cluster, builder) -> {
+            ClusterSample sample = samples.get(cluster);
+            if (sample == null || !sample.source().equals(builder.source())) {
+                observations.remove(cluster);
+                if (!records.record(cluster).observations().isEmpty()) {
+                    records.add(cluster, builder.build());
+                }
+            }
+        });
+    }
+
     private void add(String cluster, ClusterSample sample, ObservedStatus status, Instant since, Instant now) {
         ObservationBuilder builder = observations.get(cluster);
-        if (builder == null || !builder.source().equals(sample.source())) {
+        if (builder == null) {
             builder = new ObservationBuilder(
                     sample.source(), notBefore, records.view(cluster, now).events());
             observations.put(cluster, builder);

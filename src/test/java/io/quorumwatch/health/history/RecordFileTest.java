@@ -1,5 +1,6 @@
 package io.quorumwatch.health.history;
 
+import java.util.List;
 import static io.quorumwatch.health.history.SampledCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -37,6 +38,20 @@ class RecordFileTest {
         RecordView.Uptime uptime = restored.view("acme", acme.now).uptime(START, acme.now);
         assertThat(uptime.down()).hasSeconds(26);
         assertThat(uptime.unseen()).as("growth alone is not saved at once").hasSeconds(10);
+    }
+
+    @Test
+    void aLargeFileIsSavedLessOften() throws IOException {
+        SampledCluster acme = new SampledCluster(START);
+        RecordFile file = new RecordFile(StateDirectories.of(directory), acme.records);
+        acme.records.add("large", new Observation("x".repeat(500_000), 1, List.of(), List.of()));
+        file.saveChanges();
+        acme.fails(26);
+
+        file.saveChanges();
+        assertThat(directory.resolve("history/status.json")).content().doesNotContain("DOWN");
+        file.saveChanges();
+        assertThat(directory.resolve("history/status.json")).content().contains("DOWN");
     }
 
     @Test

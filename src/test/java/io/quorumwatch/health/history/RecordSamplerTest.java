@@ -45,7 +45,7 @@ class RecordSamplerTest {
         acme.status = HealthStatus.NOT_READY;
         acme.reason = "not-looked-yet";
         acme.pass(Kind.UNSEEN, 20);
-        acme.status = HealthStatus.READY;
+        acme.status = HealthStatus.AFFECTED;
         acme.serves(10);
 
         assertThat(day()).isEqualTo(strip("u".repeat(92) + "puur", 610, 0, 0));
