@@ -1,5 +1,8 @@
 package io.quorumwatch.health.history;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.quorumwatch.health.recovery.LastKnownMembers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -7,14 +10,19 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that any agent has seen of one cluster. Observations can be added in any order and more than once, so agents that have the same
  * ones give the same {@link RecordView}. Immutable.
  *
  * @param addresses what identifies the cluster under another name; empty if this agent has never had it configured
+ * @param members as this agent last saw them; null if it has not, or the profile has no recovery plans
  */
-record ClusterRecord(Set<String> addresses, List<Observation> observations) {
+record ClusterRecord(
+        Set<String> addresses,
+        List<Observation> observations,
+        @JsonSetter(nulls = Nulls.SET) @Nullable LastKnownMembers members) {
 
     static final ClusterRecord EMPTY = new ClusterRecord(Set.of(), List.of());
 
@@ -26,6 +34,10 @@ record ClusterRecord(Set<String> addresses, List<Observation> observations) {
     ClusterRecord {
         addresses = Set.copyOf(addresses);
         observations = List.copyOf(observations);
+    }
+
+    ClusterRecord(Set<String> addresses, List<Observation> observations) {
+        this(addresses, observations, null);
     }
 
     boolean has(Observation other) {
@@ -46,7 +58,7 @@ record ClusterRecord(Set<String> addresses, List<Observation> observations) {
         Stream<Observation> others =
                 observations.stream().filter(known -> !known.id().equals(added.id()));
         return new ClusterRecord(
-                addresses, Stream.concat(others, Stream.of(added)).toList());
+                addresses, Stream.concat(others, Stream.of(added)).toList(), members);
     }
 
     /** An observation expires only once later ones cover the whole retention, so a wrong clock deletes nothing. */
@@ -66,6 +78,6 @@ record ClusterRecord(Set<String> addresses, List<Observation> observations) {
             kept.add(each);
             covered = covered.plus(each.times(Span.Kind.SERVING)).plus(each.times(Span.Kind.DOWN));
         }
-        return new ClusterRecord(addresses, kept);
+        return new ClusterRecord(addresses, kept, members);
     }
 }

@@ -1,6 +1,7 @@
 package io.quorumwatch.health.history;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.health.recovery.LastKnownMembers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The record of every cluster, by name. Thread-safe. A call can take time per cluster, so keep it off event loops. */
 public final class ClusterRecords {
@@ -61,6 +63,20 @@ public final class ClusterRecords {
         return records.getOrDefault(cluster, ClusterRecord.EMPTY);
     }
 
+    /** Null if this agent has not seen them. */
+    public synchronized @Nullable LastKnownMembers members(String cluster) {
+        return record(cluster).members();
+    }
+
+    /** New positions alone cause no save. */
+    synchronized void remember(String cluster, @Nullable LastKnownMembers members) {
+        ClusterRecord known = record(cluster);
+        if (members != null) {
+            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), members));
+            revision += members.differsFrom(known.members()) ? 1 : 0;
+        }
+    }
+
     /** Increases with every change that is worth saving and sharing. */
     synchronized long revision() {
         return revision;
@@ -85,6 +101,7 @@ public final class ClusterRecords {
             ClusterRecord renamed = earlier.equals(present) ? null : records.remove(earlier);
             if (renamed != null) {
                 renamed.observations().forEach(each -> add(present, each));
+                remember(present, renamed.members());
             }
         });
         addresses.forEach(this::identify);
@@ -94,7 +111,7 @@ public final class ClusterRecords {
     private void identify(String cluster, Set<String> addresses) {
         ClusterRecord known = record(cluster);
         if (!known.addresses().equals(addresses)) {
-            records.put(cluster, new ClusterRecord(addresses, known.observations()));
+            records.put(cluster, new ClusterRecord(addresses, known.observations(), known.members()));
             revision++;
         }
     }
@@ -140,6 +157,7 @@ public final class ClusterRecords {
     synchronized void restore(Map<String, ClusterRecord> stored) {
         stored.forEach((cluster, restored) -> {
             restored.observations().forEach(each -> add(cluster, each));
+            remember(cluster, restored.members());
             if (!configured.contains(cluster)) {
                 identify(cluster, restored.addresses());
             }

@@ -4,6 +4,7 @@ import io.quorumwatch.disk.DiskTrouble;
 import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.health.recovery.LastKnownMembers;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
@@ -81,6 +82,12 @@ public final class HistoryRecorder extends VerticleBase {
         Instant now = clock.wall();
         sampler.sample(taken, health.report(), now, clock.nanos());
         history.charts().sample(clusters.all(), now);
+        ClusterRecords records = history.records();
+        clusters.all().forEach((name, cluster) -> {
+            if (cluster.looked()) {
+                records.remember(name, LastKnownMembers.next(records.members(name), cluster.state(), now));
+            }
+        });
         return null;
     }
 

@@ -1,5 +1,7 @@
 package io.quorumwatch.health.recovery;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
@@ -15,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param leader the member that led last; null if none has been seen leading
  */
 public record LastKnownMembers(
-        Instant at, int votes, @Nullable String leader, List<Entry> members) {
+        Instant at,
+        int votes,
+        @JsonSetter(nulls = Nulls.SET) @Nullable String leader,
+        List<Entry> members) {
 
     /** A member's place in the cluster's own list. */
     public enum Role {
@@ -39,14 +44,14 @@ public record LastKnownMembers(
     public record Entry(
             String member,
             Role role,
-            @Nullable String identity,
-            @Nullable String name,
-            @Nullable String id,
-            @Nullable String address,
-            @Nullable String url,
-            @Nullable String cluster,
-            @Nullable Long position,
-            @Nullable Instant seenAt) {
+            @JsonSetter(nulls = Nulls.SET) @Nullable String identity,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String name,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String id,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String address,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String url,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String cluster,
+            @JsonSetter(nulls = Nulls.SET) @Nullable Long position,
+            @JsonSetter(nulls = Nulls.SET) @Nullable Instant seenAt) {
 
         static Entry unknown(String member) {
             return new Entry(member, Role.NONE, null, null, null, null, null, null, null, null);

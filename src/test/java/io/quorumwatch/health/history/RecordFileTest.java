@@ -6,10 +6,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.health.recovery.LastKnownMembers;
+import io.quorumwatch.health.recovery.LastKnownMembers.Entry;
+import io.quorumwatch.health.recovery.LastKnownMembers.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +28,27 @@ class RecordFileTest {
 
     @TempDir
     Path directory;
+
+    @Test
+    void theLastKnownMembersOutlastARestartAndARename() throws IOException {
+        Instant at = Instant.parse("2026-05-01T12:00:00Z");
+        LastKnownMembers members = new LastKnownMembers(
+                at,
+                2,
+                null,
+                List.of(
+                        new Entry("m0", Role.VOTER, "a0", "node-0", "id", "m0:8300", "http://m0", "c1", 7L, at),
+                        new Entry("m1", Role.NONE, null, null, null, null, null, null, null, null)));
+        ClusterRecords before = new ClusterRecords();
+        before.remember("kv", members);
+        new RecordFile(StateDirectories.of(directory), before).saveChanges();
+
+        ClusterRecords after = new ClusterRecords();
+        new RecordFile(StateDirectories.of(directory), after).restore();
+        after.configure(Map.of("store", Set.of("m0")), Map.of("kv", "store"));
+
+        assertThat(after.members("store")).isEqualTo(members);
+    }
 
     @Test
     void aCrashKeepsEveryChange() throws IOException {
