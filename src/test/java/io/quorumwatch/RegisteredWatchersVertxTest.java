@@ -109,7 +109,13 @@ class RegisteredWatchersVertxTest {
         assertThat(host.get(agent, "/metrics"))
                 .containsPattern("quorumwatch_condition_firing\\{condition=\"upload-failed\".*watched=\"kv\"} 1")
                 .contains("component=\"uploads\"");
-        assertThat(host.get(agent, "/runbook/kv")).contains("id=\"upload-failed\"", "Its snapshot was not uploaded.");
+        assertThat(host.get(agent, "/runbook/kv"))
+                .containsSubsequence(
+                        "<nav",
+                        "href=\"#upload-failed\"",
+                        "</nav>",
+                        "id=\"upload-failed\"",
+                        "Its snapshot was not uploaded.");
         assertThat(host.get(agent, "/api/v1/clusters/kv")).contains("its snapshot was not uploaded");
         assertThat(host.get(agent, "/api/v1/clusters/kv/safe-to-restart?member=m1"))
                 .contains("\"safe\"")

@@ -64,6 +64,11 @@ public enum UnknownReason implements Word {
         return word;
     }
 
+    /** Whether a component's reason only says that a check has no first result yet. */
+    public static boolean isStartup(String reason) {
+        return reason.equals(NOT_LOOKED_YET.word) || reason.equals(BACKFILLING.word);
+    }
+
     /** Whether a component whose condition is unknown for this reason becomes worse with time. */
     public boolean countsAgainstHealth() {
         return countsAgainstHealth;

@@ -108,8 +108,7 @@ final class ClusterDirectory {
         return cluster.status() != HealthStatus.READY
                 && cluster.components().values().stream()
                         .filter(each -> each.status() != HealthStatus.READY)
-                        .allMatch(each -> UnknownReason.NOT_LOOKED_YET.word().equals(each.reason())
-                                || UnknownReason.BACKFILLING.word().equals(each.reason()));
+                        .allMatch(each -> UnknownReason.isStartup(String.valueOf(each.reason())));
     }
 
     private Map<String, Object> entry(

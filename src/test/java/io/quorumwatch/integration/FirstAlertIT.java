@@ -135,8 +135,7 @@ class FirstAlertIT {
     private static void assertLinksOpen(JsonNode alert) {
         try (Browser browser = Browser.start()) {
             browser.open(URI.create(alert.path("generatorURL").asText()));
-            browser.awaitText(
-                    "main", alert.at("/annotations/incident").asText(), "Member stopped: etcd-2", "Next step");
+            browser.awaitText("main", alert.at("/annotations/incident").asText(), "etcd-2 has stopped", "Next step");
             URI runbook = URI.create(alert.at("/annotations/runbook_url").asText());
             browser.open(runbook);
             browser.awaitText(":target", runbook.getFragment());

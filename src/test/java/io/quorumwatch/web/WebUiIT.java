@@ -38,6 +38,7 @@ class WebUiIT {
                         "Peer connections",
                         etcd.member(0).metrics().toString());
                 browser.awaitText("[data-chart=database]", "Database size", "KiB");
+                browser.awaitText(".headline.good h1", "etcd.prod is serving");
                 browser.awaitCount(".graph .link.good", 3);
                 browser.awaitCount(".answers .good", 4);
                 browser.awaitText(".passing", "Passing checks");
@@ -47,17 +48,18 @@ class WebUiIT {
                         browser, agent.http(), etcd.member(victim).name());
 
                 etcd.kill(victim);
-                browser.awaitText(".cause", cause, "Next step");
+                browser.awaitText(".headline.warning", "etcd.prod is serving, but", "has stopped", "Next step");
+                browser.awaitText(".causes", "Possible causes", cause);
                 browser.awaitText(".node.down", etcd.member(victim).name());
                 browser.click(".members button");
                 browser.awaitText(".members [role=status]", "No.");
                 assertThat(browser.texts("main").get(0).toLowerCase(Locale.ROOT))
-                        .containsSubsequence("next step", "conditions")
+                        .containsSubsequence("next step", "conditions", "possible causes")
                         .doesNotContain("bond", "committee", "undefined");
                 browser.checkLayout("etcd-cluster");
 
-                browser.click(".cause a");
-                browser.awaitText(".timeline", "down or unreachable", "Incident opened");
+                browser.click(".headline a");
+                browser.awaitText(".timeline", etcd.member(victim).name() + " stopped", "Incident opened");
                 browser.awaitText("[data-chart=database]", etcd.member(victim).name() + " no data");
                 browser.checkLayout("etcd-incident");
                 browser.click("[name=acknowledge]");
@@ -76,8 +78,10 @@ class WebUiIT {
                         .asText();
 
                 etcd.restart(victim);
-                browser.awaitText(".timeline", "Acknowledged", "Ended:", "Incident resolved");
-                assertThat(browser.texts(".cause").get(0)).doesNotContain("The incident is resolved");
+                browser.awaitText(".timeline", "Acknowledged", "restarted", "Incident resolved");
+                browser.awaitText("h1", "etcd.prod has recovered");
+                browser.click(".causes summary");
+                assertThat(browser.texts(".causes").get(0)).doesNotContain("The incident is resolved");
                 browser.leave();
                 assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);
             }
@@ -85,7 +89,7 @@ class WebUiIT {
                 browser.open(agent.http().base().resolve("/#/incidents/" + HttpProbe.encoded(incident)));
                 browser.awaitText("main", "Resolved", incident);
                 browser.checkLayout("etcd-resolved");
-                browser.click("h1 a");
+                browser.click(".headline a");
                 browser.awaitText("main", "affected for", "Resolved incidents");
                 browser.leave();
             }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.testing.Pods;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.browser.PrefixProxy;
 import io.quorumwatch.testing.process.AgentProcess;
@@ -85,12 +86,14 @@ class WebUiProxyIT {
                         .put("name", "c" + i)
                         .put("status", status)
                         .put("stale", i == 200)
+                        .put("starting", false)
                         .set("labels", json.objectNode().put("team", i % 100 == 0 ? MARKUP : "db"));
                 if (i == 250) {
                     ObjectNode incident = cluster.putObject("incident")
                             .put("id", "c250-1")
                             .put("severity", "page")
                             .put("opened_at", Instant.now().toString())
+                            .put("title", "c250 is down")
                             .put("cause", "member-stopped");
                     incident.putArray("subjects");
                     incident.putObject("acknowledgement").put("author", MARKUP);
@@ -104,6 +107,8 @@ class WebUiProxyIT {
         assertThat(browser.texts(".clusters b")).startsWith("c250", "c200", "c120", "c1", "c2");
         browser.awaitText("body", "No current data for c200");
         browser.awaitText(".clusters .acknowledged", "Acknowledged by " + MARKUP);
+        browser.awaitText(".headline.paging", "c250 is down", "Also check c120, c200.");
+        browser.awaitText(".clusters .paging", "Page", "c250 is down");
         browser.checkLayout("overview");
         browser.click(".labels button");
         assertThat(browser.texts(".clusters b")).containsExactly("c200", "c100", "c300");
@@ -114,6 +119,80 @@ class WebUiProxyIT {
         browser.click(".totals .warning");
         assertThat(browser.texts(".clusters b")).containsExactly("c120");
         assertThat(proxy.requested()).noneMatch(path -> path.startsWith("/api/v1/clusters/"));
+    }
+
+    @Test
+    void showsAStartWithoutAWarningAndAPageAboveAnyOtherStatus() {
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode template = ((ObjectNode) json.put("status", "affected").at("/clusters/0"))
+                    .putNull("incident")
+                    .put("status", "affected")
+                    .put("starting", true);
+            json.withArray("/clusters").add(template.deepCopy().put("name", "b"));
+        });
+        browser.open(proxy.page(""));
+
+        browser.awaitText("h1", "Checking 2 clusters");
+        browser.awaitText(".overall", "Starting");
+        assertThat(browser.texts(".top .warning, .headline.warning, .totals .warning, .clusters .badge.warning"))
+                .isEmpty();
+
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode notReady = ((ObjectNode) json.at("/clusters/0"))
+                    .putNull("incident")
+                    .put("looked", true)
+                    .put("starting", false)
+                    .put("status", "not_ready");
+            ObjectNode paging = notReady.deepCopy().put("name", "b").put("status", "affected");
+            paging.putObject("incident")
+                    .put("id", "b-1")
+                    .put("severity", "page")
+                    .put("title", "b is serving, but its backup is overdue")
+                    .put("opened_at", Instant.now().toString());
+            json.withArray("/clusters").add(paging);
+        });
+        browser.awaitText("h1", "its backup is overdue");
+        assertThat(browser.texts(".clusters b")).containsExactly("b", "acme");
+        assertThat(browser.texts(".clusters .paging b")).containsExactly("b");
+    }
+
+    @Test
+    void listsOutagesWithPlannedTimeApartInEitherTimeZone() throws IOException {
+        proxy.edit("/api/v1/clusters/acme/outages", json -> json.setAll(Pods.yaml("""
+                until: "2026-01-20T00:00:00Z"
+                outages:
+                  - {from: "2026-01-10T23:00:00Z", down_seconds: 90, planned_seconds: 60, incident: acme-expired}
+                  - {from: "2026-01-05T00:00:00Z", down_seconds: 3}
+                periods:
+                  - {from: "2026-01-01T00:00:00Z", until: "2026-01-05T00:00:00Z", state: serving}
+                  - {from: "2026-01-05T00:00:00Z", until: "2026-01-05T00:00:03Z", state: down}
+                  - {from: "2026-01-05T00:00:03Z", until: "2026-01-10T23:00:00Z", state: unseen}
+                  - {from: "2026-01-10T23:00:00Z", until: "2026-01-10T23:01:00Z", state: planned}
+                  - {from: "2026-01-10T23:01:00Z", until: "2026-01-20T00:00:00Z", state: serving}
+                """)));
+        browser.useTimeZone("Asia/Kolkata");
+        browser.open(proxy.page("#acme"));
+
+        browser.awaitText(".outages", "2026-01-10 23:00:00", "1 min 30 s", "1 min of it in a maintenance window");
+        assertThat(browser.texts(".outages a")).isEmpty();
+        assertThat(browser.texts(".history > .strip path"))
+                .singleElement()
+                .asString()
+                .endsWith("Serving");
+
+        browser.click("[name=range][value='30d']");
+        browser.awaitText(".axis", "2026-01-01 00:00:00, first observed");
+        browser.awaitCount(".history > .strip .bad", 1);
+        browser.awaitCount(".history > .strip .info", 1);
+        browser.checkLayout("outages");
+
+        browser.click("[name=local-time]");
+        browser.leave();
+        browser.open(proxy.page("#acme"));
+        browser.awaitText(".outages", "2026-01-11 04:30:00");
+        browser.awaitText("footer", "Times are UTC+05:30");
+        browser.click("[name=local-time]");
+        browser.awaitText(".outages", "2026-01-10 23:00:00");
     }
 
     @Test

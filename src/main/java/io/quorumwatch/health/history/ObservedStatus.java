@@ -38,7 +38,7 @@ enum ObservedStatus {
     private static ObservedStatus of(ComponentHealth component) {
         if (component.status().healthy()) {
             // A watcher that has not run yet, such as that of backups, has found nothing wrong.
-            boolean starting = UnknownReason.NOT_LOOKED_YET.word().equals(component.reason());
+            boolean starting = UnknownReason.isStartup(String.valueOf(component.reason()));
             return component.status() == HealthStatus.READY || starting ? READY : AFFECTED;
         }
         return UNSEEN.contains(String.valueOf(component.reason())) ? UNKNOWN : NOT_READY;

@@ -50,5 +50,5 @@ export function acknowledgeButton({ id, acknowledgement: given }, writable, logi
     };
     return request(`api/v1/incidents/${encodeURIComponent(id)}/${action}`, 'POST', { token, body });
   };
-  return html`<button name=${action} @click=${() => openDialog(title, fields, writable || byLogin, write, !byLogin)}>${title}</button>`;
+  return html`<button class="aside ${given ? '' : 'primary'}" name=${action} @click=${() => openDialog(title, fields, writable || byLogin, write, !byLogin)}>${title}</button>`;
 }

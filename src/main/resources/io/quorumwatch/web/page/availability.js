@@ -3,7 +3,7 @@
 
 /** @import { Strip, Uptime } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { duration } from './format.js';
+import { seconds } from './format.js';
 import { table } from './widgets.js';
 
 /** The time since the latest scrape is always unseen, and not worth a note. */
@@ -18,8 +18,8 @@ function coverage({ serving_seconds: serving, down_seconds: down, unseen_seconds
   if (unseen < MIN_UNSEEN_SECONDS) {
     return '';
   }
-  /** @param {number} seconds */
-  const roughly = (seconds) => duration(seconds * 1000).split(' ').slice(0, 2).join(' ');
+  /** @param {number} amount */
+  const roughly = (amount) => seconds(amount).split(' ').slice(0, 2).join(' ');
   return unseen > serving + down ? `seen ${roughly(serving + down)}` : `unseen ${roughly(unseen)}`;
 }
 
@@ -32,8 +32,11 @@ export const availabilityCell = (uptime, period) =>
 /** @param {Strip | undefined} history */
 export function availabilityTable(history) {
   /** @param {string} period @param {Uptime} uptime */
-  const row = (period, uptime) => [period, percent(uptime), duration(uptime.down_seconds * 1000), duration(uptime.unseen_seconds * 1000)];
+  const row = (period, uptime) => {
+    const { down_seconds: down, planned_down_seconds: planned, unseen_seconds: unseen } = uptime;
+    return [period, percent(uptime), seconds(down), seconds(planned), seconds(unseen)];
+  };
   return history
-    ? table(['Period', 'Availability', 'Down', 'Unseen'], [row('24 hours', history.availability['24h']), row('30 days', history.availability['30d'])])
+    ? table(['Period', 'Availability', 'Down', 'Of it planned', 'Unseen'], [row('24 hours', history.availability['24h']), row('30 days', history.availability['30d'])])
     : nothing;
 }

@@ -1,23 +1,24 @@
 // @ts-check
-// The page of one cluster: its answers, cause and next step first, then symptoms and details.
+// The page of one cluster: its state and the next step first, then answers, history and details.
 
-/** @import { BlindSpot, Charts, Cluster, ClusterBase, ClusterSummary, Common, Incident, Page } from './types.js' */
+/** @import { BlindSpot, Charts, Cluster, ClusterBase, ClusterSummary, Common, Incident, Page, ServiceRecord } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { acknowledgeButton, acknowledgedNotice } from './acknowledgement.js';
 import { answerCard } from './answers.js';
 import { cached, clusterPath, fetchHistory, fetchIncident, fetchLogin, nullOn, request } from './api.js';
-import { availabilityTable } from './availability.js';
-import { causeCard, incidentBadge } from './cause.js';
+import { possibleCauses } from './cause.js';
 import { chartGrid } from './charts.js';
 import { blindSpots, conditions } from './conditions.js';
 import { count, duration, names } from './format.js';
+import { clusterHeadline, headline, incidentHeadline } from './headline.js';
+import { historyCard } from './history.js';
 import { incidentTable } from './incident-list.js';
 import { startButton } from './maintenance-dialog.js';
 import { memberTable } from './members.js';
-import { incidentUrl } from './routes.js';
-import { strip, stripLegend, stripSummary } from './strip.js';
+import { outageTable } from './outages.js';
+import { incidentUrl, runbookUrl } from './routes.js';
 import { topology } from './topology.js';
-import { clusterBadge, messagePage, notice } from './widgets.js';
+import { clusterBadge, incidentBadge, messagePage, notice } from './widgets.js';
 
 /** @param {ClusterBase} cluster */
 export const labelsOf = ({ labels = {} }) => Object.entries(labels).map(([name, value]) => `${name}=${value}`);
@@ -60,11 +61,12 @@ export async function clusterPage({ overview, maintenance }, name) {
   if (!summary) {
     return messagePage('Cluster not found', `No cluster is named ${name}.`);
   }
-  const [[cluster, charts], incident, login, history, { incidents }, { blind_spots: spots }] = await Promise.all([
+  const [[cluster, charts], incident, login, history, record, { incidents }, { blind_spots: spots }] = await Promise.all([
     loadDetails(summary),
     summary.incident && fetchIncident(summary.incident.id),
     fetchLogin(),
     fetchHistory(),
+    /** @type {Promise<ServiceRecord | null>} */ (cached(`${clusterPath(name)}/outages`, 4_000).catch(nullOn(404, 503))),
     /** @type {Promise<{incidents: Incident[]}>} */ (cached('api/v1/incidents', 10_000)),
     /** @type {Promise<{blind_spots: BlindSpot[]}>} */ (cached('api/v1/blind-spots', 30_000)),
   ]);
@@ -75,37 +77,30 @@ export async function clusterPage({ overview, maintenance }, name) {
     { text: `All of ${name}`, cluster: name, members: [] },
     ...(cluster?.members ?? []).map((member) => ({ text: member.name, cluster: name, members: [member.name] })),
   ];
+  const content = incident && !summary.stale ? incidentHeadline(incident) : clusterHeadline(summary);
+  /** @param {Incident} open @param {number} now */
+  const footer = (open, now) => html`${acknowledgedNotice(open.acknowledgement, now)}
+    <p class="toolbar">
+      ${incidentBadge(open)} <small>Opened ${duration(now - Date.parse(open.opened_at))} ago</small>
+      <a href=${incidentUrl(open.id)}>Timeline</a> <a href=${runbookUrl(open)}>Runbook</a>
+      ${open.resolved_at ? nothing : acknowledgeButton(open, maintenance.writable, login)}
+    </p>`;
   return {
-    title: name,
+    title: incident?.message.title ?? name,
     render: (now) => html`
       <div class="heading">
-        <h1>${name}</h1>${clusterBadge(summary)}<p>${facts.filter(Boolean).join(' · ')}</p>
+        <b>${name}</b>${clusterBadge(summary)}<p>${facts.filter(Boolean).join(' · ')}</p>
         ${startButton(scopes, maintenance.writable)}
-        ${incident && !incident.resolved_at ? acknowledgeButton(incident, maintenance.writable, login) : nothing}
       </div>
-      ${acknowledgedNotice(incident?.acknowledgement, now)}
-      ${answerCard(cluster?.answers)}
-      ${incident ? html`<p class="summary">${incident.summary}</p>` : nothing}
-      ${incident ? causeCard(incident, now, incidentLink(incident, now)) : nothing}
+      ${headline(content, now, incident ? footer(incident, now) : nothing)} ${answerCard(cluster?.answers)}
+      ${historyCard(record, day, now)}
       ${cluster
         ? html`<div class="pair">${topology(cluster)} ${conditions(cluster, now)}</div>`
         : notice('unknown', 'Details are unavailable: no agent that watches this cluster responds.')}
-      <section class="card">
-        <div class="toolbar"><h2>Status history</h2><small>${stripSummary(day)}</small>${stripLegend()}</div>
-        ${strip(history, day)}
-        <div class="axis"><small>24 h ago</small><small>12 h ago</small><small>Now</small></div>
-        ${availabilityTable(day)}
-      </section>
+      ${incident ? possibleCauses(incident, now) : nothing} ${record ? outageTable(record.outages, incidents, now) : nothing}
       ${cluster ? memberTable(cluster, now) : nothing} ${chartGrid(charts, incident)}
       ${resolved.length ? incidentTable('Resolved incidents', resolved.slice(0, 10), now) : nothing}
       ${blindSpots(spots.filter((spot) => spot.watched === name))}
     `,
   };
 }
-
-/** @param {Incident} incident @param {number} now */
-const incidentLink = (incident, now) =>
-  html`<p class="toolbar">
-    ${incidentBadge(incident)} <small>Opened ${duration(now - Date.parse(incident.opened_at))} ago</small>
-    <a href=${incidentUrl(incident.id)}>Evidence and timeline</a>
-  </p>`;

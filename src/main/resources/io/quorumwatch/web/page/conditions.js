@@ -40,7 +40,7 @@ export function conditions(cluster, now) {
     </ul>
     ${unknown.length
       ? html`<details>
-          <summary>Not evaluated (${unknown.length})</summary>
+          <summary>Checks without a result (${unknown.length})</summary>
           ${table(['Check', 'Reason'], unknown.map((group) => [findingText(group), unknownReason(group[0].reason, cluster.terms)]))}
         </details>`
       : nothing}

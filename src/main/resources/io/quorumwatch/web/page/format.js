@@ -1,5 +1,5 @@
 // @ts-check
-// Plain-text formatting. Times are in UTC, as in the agent's logs and alerts.
+// Plain-text formatting. Times are in UTC, as in the agent's logs and alerts, unless the reader chooses local time.
 
 /** Words whose case a key loses. */
 const NAMES = new Map(['API', 'CPU', 'DB', 'DNS', 'gRPC', 'HTTP', 'HTTPS', 'ID', 'RPC', 'TLS', 'URL'].map((name) => [name.toLowerCase(), name]));
@@ -31,8 +31,45 @@ export function duration(milliseconds) {
   return first < 0 ? '0 s' : parts.slice(first, first + 2).filter(Boolean).join(' ');
 }
 
+/** @param {number | undefined} amount */
+export const seconds = (amount) => duration((amount ?? 0) * 1000);
+
+const LOCAL_TIME_KEY = 'quorumwatch.local-time';
+let localTime = withStorage((storage) => storage.getItem(LOCAL_TIME_KEY)) === 'true';
+
+/** A browser can deny storage. The choice then lasts until the page is closed. @param {(storage: Storage) => unknown} use */
+function withStorage(use) {
+  try {
+    return use(localStorage);
+  } catch {
+    return null;
+  }
+}
+
+export const isLocalTime = () => localTime;
+
+export function toggleLocalTime() {
+  localTime = !localTime;
+  withStorage((storage) => storage.setItem(LOCAL_TIME_KEY, String(localTime)));
+}
+
+/** @param {number} milliseconds */
+const offsetMinutes = (milliseconds) => (localTime ? -new Date(milliseconds).getTimezoneOffset() : 0);
+
+/** Such as `UTC` or `UTC+05:30`. @param {number} milliseconds */
+export function zoneName(milliseconds) {
+  const offset = offsetMinutes(milliseconds);
+  return offset ? `UTC${offset > 0 ? '+' : '-'}${new Date(Math.abs(offset) * 60_000).toISOString().slice(11, 16)}` : 'UTC';
+}
+
+/** Such as `2026-05-01 12:00:00`. @param {number} milliseconds */
+export const dateTime = (milliseconds) => new Date(milliseconds + offsetMinutes(milliseconds) * 60_000).toISOString().slice(0, 19).replace('T', ' ');
+
 /** The time of day. @param {number} milliseconds */
-export const clock = (milliseconds, withSeconds = true) => new Date(milliseconds).toISOString().slice(11, withSeconds ? 19 : 16);
+export const clock = (milliseconds, withSeconds = true) => dateTime(milliseconds).slice(11, withSeconds ? 19 : 16);
+
+/** A time, with its date unless that is today. @param {number} milliseconds @param {number} now */
+export const moment = (milliseconds, now) => dateTime(milliseconds).replace(dateTime(now).slice(0, 11), '');
 
 /** @param {number} value @param {string} unit @returns {string} */
 export function quantity(value, unit = 'number') {

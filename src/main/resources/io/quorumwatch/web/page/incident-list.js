@@ -5,8 +5,6 @@
 import { html } from './lit-html.js';
 import { acknowledgedBadge } from './acknowledgement.js';
 import { request } from './api.js';
-import { causeTitle } from './cause.js';
-import { findingText } from './conditions.js';
 import { duration } from './format.js';
 import { incidentUrl } from './routes.js';
 import { severityBadge, table, time } from './widgets.js';
@@ -25,9 +23,9 @@ export async function incidentListPage() {
 
 /** @param {string} title @param {Incident[]} incidents @param {number} now */
 export function incidentTable(title, incidents, now) {
-  const rows = incidents.map(({ id, watched, severity, causes, findings, acknowledgement, opened_at: opened, resolved_at: resolved }) => [
-    html`<a href=${incidentUrl(id)}><b>${causeTitle(causes[0])}</b></a> ${acknowledgedBadge(acknowledgement)}
-      <small class="line">${findings.length ? findingText(findings.filter(({ summary }) => summary === findings[0].summary)) : ''}</small>`,
+  const rows = incidents.map(({ id, watched, severity, message, acknowledgement, opened_at: opened, resolved_at: resolved }) => [
+    html`<a href=${incidentUrl(id)}><b>${message.title}</b></a> ${acknowledgedBadge(acknowledgement)}
+      <small class="line">${message.facts.join(' ')}</small>`,
     watched,
     severityBadge(severity),
     time(opened, now),
@@ -35,6 +33,6 @@ export function incidentTable(title, incidents, now) {
   ]);
   return html`<section class="card incidents">
     <h2>${title}</h2>
-    ${rows.length ? table(['Cause', 'Cluster', 'Severity', 'Opened', 'Duration'], rows) : html`<p>None.</p>`}
+    ${rows.length ? table(['Incident', 'Cluster', 'Severity', 'Opened', 'Duration'], rows) : html`<p>None.</p>`}
   </section>`;
 }

@@ -4,10 +4,10 @@
 /** @import { Common, Page, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { demoControls } from './demo.js';
-import { clock, duration, label, names } from './format.js';
+import { clock, duration, isLocalTime, label, names, toggleLocalTime, zoneName } from './format.js';
 import { maintenanceNotices } from './maintenance.js';
-import { currentRoute } from './routes.js';
-import { SYMBOLS, badge, notice, statusTone } from './widgets.js';
+import { currentRoute, redraw } from './routes.js';
+import { SYMBOLS, badge, clusterTone, isStarting, notice, statusTone } from './widgets.js';
 
 /** @typedef {{common: Common | null, page: Page | null, failure: string | null, receivedAt: number}} State */
 
@@ -24,6 +24,8 @@ const AGENT_PROBLEMS = {
   'internal-error': 'A rule, diagnosis or message has an internal error',
 };
 
+const STARTUP = ['joining', 'not-looked-yet'];
+
 /** @param {State} state */
 export function layout(state) {
   const { common, page, failure } = state;
@@ -38,7 +40,9 @@ export function layout(state) {
       </a>
       ${navigation(common)}
       <span class="overall">
-        ${common ? html`<small>Updated ${clock(now)} UTC</small>` : nothing} <span role="status">${badge(...overall(state))}</span>
+        ${common ? html`<small>Updated ${clock(now)} ${zoneName(now)}</small>` : nothing}
+        <button name="local-time" aria-pressed=${isLocalTime()} @click=${switchZone}>Local time</button>
+        <span role="status">${badge(...overall(state))}</span>
       </span>
     </header>
     ${isStale(state) ? staleBanner(state, now) : nothing}
@@ -47,10 +51,15 @@ export function layout(state) {
       ${page ? page.render(now) : html`<p class="empty">${failure ? 'This page could not be loaded.' : 'Loading…'}</p>`}
     </main>
     <footer>
-      Quorumwatch ${common?.agent.details.version} · ${common?.agent.details.agent} · Times are UTC ·
+      Quorumwatch ${common?.agent.details.version} · ${common?.agent.details.agent} · Times are ${zoneName(now)} ·
       <a href="health?pretty">Health</a> · <a href="metrics">Metrics</a> · <a href="openapi.yaml">API</a>
     </footer>
   `;
+}
+
+function switchZone() {
+  toggleLocalTime();
+  redraw();
 }
 
 /** @param {State} state */
@@ -58,8 +67,12 @@ const isStale = ({ common, failure }) => failure !== null || common?.agent.detai
 
 /** @param {State} state @returns {[Tone, string]} */
 function overall(state) {
-  const status = state.common?.overview.status;
-  return !status || isStale(state) ? ['unknown', 'Unknown'] : [statusTone(status), label(status)];
+  if (!state.common || isStale(state)) {
+    return ['unknown', 'Unknown'];
+  }
+  const { status, clusters } = state.common.overview;
+  const starting = clusters.some(isStarting) && clusters.every((cluster) => isStarting(cluster) || clusterTone(cluster) === 'good');
+  return starting ? ['unknown', 'Starting'] : [statusTone(status), label(status)];
 }
 
 /** @param {Common | null} common */
@@ -84,7 +97,7 @@ const staleBanner = ({ common, failure, receivedAt }, now) =>
       <b>${common ? 'This data is stale.' : 'No data.'}</b>
       ${failure ? `Cannot get an update from the agent: ${failure}.` : 'The agent has stopped evaluating health.'}
     </span>
-    ${common && failure ? `Last update at ${clock(now)} UTC, ${duration(Date.now() - receivedAt)} ago. Retrying.` : nothing}
+    ${common && failure ? `Last update at ${clock(now)} ${zoneName(now)}, ${duration(Date.now() - receivedAt)} ago. Retrying.` : nothing}
   </div>`;
 
 /** @param {Common} common */
@@ -96,7 +109,7 @@ function agentNotices({ agent, overview }) {
     Object.values(agent.components)
       .filter(({ status, reason }) => status !== 'ready' && reason !== explained && reason !== 'stale')
       .map(({ status, reason = status, details }) =>
-        notice('warning', html`<b>Agent: ${AGENT_PROBLEMS[reason] ?? label(reason)}.</b> ${details?.error ?? details?.lost?.join(', ')}`),
+        notice(STARTUP.includes(reason) ? 'unknown' : 'warning', html`<b>Agent: ${AGENT_PROBLEMS[reason] ?? label(reason)}.</b> ${details?.error ?? details?.lost?.join(', ')}`),
       ),
   ];
 }

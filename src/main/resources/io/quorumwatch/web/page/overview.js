@@ -6,12 +6,12 @@ import { html, nothing } from './lit-html.js';
 import { acknowledgedBadge } from './acknowledgement.js';
 import { fetchHistory } from './api.js';
 import { availabilityCell } from './availability.js';
-import { causeTitle } from './cause.js';
 import { labelsOf, quorumText } from './cluster.js';
-import { byName, count, duration, groupBy, names } from './format.js';
-import { currentRoute, incidentUrl, setQuery } from './routes.js';
-import { strip, stripLegend } from './strip.js';
-import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, messagePage, severityRank } from './widgets.js';
+import { byName, count, duration, groupBy, moment, names } from './format.js';
+import { clusterHeadline, headline } from './headline.js';
+import { clusterUrl, currentRoute, incidentUrl, setQuery } from './routes.js';
+import { STATUS_LEGEND, rangeButtons, statusSeries, strip, stripLegend, stripSummary } from './strip.js';
+import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, isPaging, isStarting, messagePage, severityBadge, severityRank } from './widgets.js';
 
 const MAX_ROWS = 500;
 const MAX_LABELS = 12;
@@ -30,6 +30,10 @@ const rank = (cluster) => STATUSES.findIndex(({ tone }) => tone === clusterTone(
 /** @param {ClusterSummary} cluster */
 const severity = (cluster) => severityRank(cluster.incident?.severity);
 
+/** @param {ClusterSummary} a @param {ClusterSummary} b */
+const worstFirst = (a, b) =>
+  Number(isPaging(b.incident)) - Number(isPaging(a.incident)) || rank(a) - rank(b) || severity(b) - severity(a) || byName(a.name, b.name);
+
 /** @param {ClusterSummary} cluster */
 const inMaintenance = (cluster) => cluster.maintenance.some(({ state }) => state === 'active');
 
@@ -39,7 +43,7 @@ export async function overviewPage(clusters) {
     return messagePage('No clusters', 'The agent is not watching any cluster yet.');
   }
   const history = await fetchHistory();
-  const sorted = [...clusters].sort((a, b) => rank(a) - rank(b) || severity(b) - severity(a) || byName(a.name, b.name));
+  const sorted = [...clusters].sort(worstFirst);
   return { title: 'Clusters', render: (now) => overview(sorted, history, now) };
 }
 
@@ -52,8 +56,9 @@ function overview(clusters, history, now) {
   const labelled = clusters.filter((cluster) => selected.every((label) => labelsOf(cluster).includes(label)));
   const matching = labelled.filter((cluster) => (!status || STATUSES[rank(cluster)].key === status) && matches(cluster, filter));
   const strips = new Map(history.clusters.map((each) => [each.name, each]));
+  const series = statusSeries(history);
   return html`
-    <div class="heading"><h1>Clusters</h1></div>
+    ${headline(overallHeadline(clusters), now)}
     <div class="totals" role="group" aria-label="Filter by status">
       ${STATUSES.map(({ key, tone, text }) => {
         const total = labelled.filter((cluster) => clusterTone(cluster) === tone).length;
@@ -67,19 +72,31 @@ function overview(clusters, history, now) {
         <input type="search" aria-label="Filter clusters" placeholder="Name, label, profile, cause or agent" .value=${filter}
           @input=${(/** @type {{target: HTMLInputElement}} */ event) => setQuery('q', event.target.value)}>
         <small role="status">${Math.min(matching.length, MAX_ROWS)} of ${count(clusters.length, 'cluster')}</small>
-        ${stripLegend()}
+        ${rangeButtons()} ${stripLegend(STATUS_LEGEND)}
       </div>
       ${labelFilter(labelled, selected)}
       <div class="cluster-row columns" aria-hidden="true">
         <span class="state">Status</span><span class="identity">Cluster</span><span class="leaders">Leader</span><span class="gist">Summary</span>
-        <span class="uptime">24 hours</span><span class="uptime">30 days</span><span class="day">Status over 24 hours</span>
+        <span class="uptime">24 hours</span><span class="uptime">30 days</span><span class="day">Since ${moment(series.from, now).slice(0, -3)}</span>
       </div>
       <ul class="clusters">
-        ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, history, strips.get(cluster.name), now))}
+        ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, series.of(cluster.name), strips.get(cluster.name), now))}
       </ul>
       ${matching.length ? nothing : html`<p class="empty">No cluster matches the filter.</p>`}
     </section>
   `;
+}
+
+/** @param {ClusterSummary[]} clusters worst first @returns {import('./headline.js').Headline} */
+function overallHeadline(clusters) {
+  const [worst, ...others] = clusters.filter((cluster) => cluster.incident || !(isStarting(cluster) || clusterTone(cluster) === 'good'));
+  if (worst) {
+    const content = clusterHeadline(worst);
+    const facts = others.length ? `Also check ${names(others.map(({ name }) => name), 5)}.` : '';
+    return { ...content, title: html`<a href=${clusterUrl(worst.name)}>${content.title}</a>`, facts };
+  }
+  const starting = clusters.filter(isStarting).length;
+  return starting ? { tone: 'unknown', title: `Checking ${count(starting, 'cluster')}` } : { tone: 'good', title: `All ${clusters.length} clusters are serving` };
 }
 
 /** Offers the most common labels; the text filter finds the others. @param {ClusterSummary[]} clusters @param {string[]} selected */
@@ -98,27 +115,28 @@ function labelFilter(clusters, selected) {
 /** @param {ClusterSummary} cluster @param {string} filter */
 function matches(cluster, filter) {
   const { name, profile, agents, incident } = cluster;
-  const text = [name, profile, ...labelsOf(cluster), ...agents, incident?.cause, inMaintenance(cluster) ? 'maintenance' : ''].join(' ').toLowerCase();
+  const text = [name, profile, ...labelsOf(cluster), ...agents, incident?.title, incident?.cause, inMaintenance(cluster) ? 'maintenance' : ''].join(' ').toLowerCase();
   return filter.toLowerCase().split(/\s+/).every((word) => text.includes(word));
 }
 
-/** @param {ClusterSummary} cluster @param {StatusHistory} history @param {Strip | undefined} own @param {number} now */
-function row(cluster, history, own, now) {
+/** @param {ClusterSummary} cluster @param {import('./strip.js').Series} series @param {Strip | undefined} own @param {number} now */
+function row(cluster, series, own, now) {
   const { incident, members } = cluster;
   const facts = [cluster.profile, !cluster.stale && `${members.up}/${members.total} up`, ...labelsOf(cluster)];
   const quiet = clusterTone(cluster) === 'good' && !incident && !inMaintenance(cluster);
-  return html`<li class="cluster-row ${quiet ? 'quiet' : ''}">
+  return html`<li class="cluster-row ${quiet ? 'quiet' : ''} ${isPaging(incident) ? 'paging' : ''}">
     <div class="state">${clusterBadge(cluster)}</div>
     <div class="identity"><b>${clusterLink(cluster.name)}</b> <small>${facts.filter(Boolean).join(' · ')}</small></div>
     <div class="leaders" title="Leader">${names(cluster.leaders) || '–'}</div>
     <div class="gist">
       ${incident
-        ? html`<a href=${incidentUrl(incident.id)}>${causeTitle(incident)}</a> <small>${duration(now - Date.parse(incident.opened_at))}</small>`
+        ? html`${isPaging(incident) ? severityBadge(incident.severity) : nothing} <a href=${incidentUrl(incident.id)}>${incident.title}</a>
+            <small>${duration(now - Date.parse(incident.opened_at))}</small>`
         : html`<small>${quorumText(cluster)}</small>`}
       ${acknowledgedBadge(incident?.acknowledgement)}
       ${inMaintenance(cluster) ? badge('info', 'Maintenance') : nothing}
     </div>
     ${availabilityCell(own?.availability['24h'], '24 hours')} ${availabilityCell(own?.availability['30d'], '30 days')}
-    <div class="day">${strip(history, own)}</div>
+    <div class="day">${strip(series, STATUS_LEGEND, stripSummary(own))}</div>
   </li>`;
 }

@@ -7,6 +7,9 @@ export const clusterUrl = (name) => `#/clusters/${encodeURIComponent(name)}`;
 /** @param {string} id */
 export const incidentUrl = (id) => `#/incidents/${encodeURIComponent(id)}`;
 
+/** The section with the incident's step. @param {import('./types.js').Incident} incident */
+export const runbookUrl = ({ watched, step, causes }) => `runbook/${encodeURIComponent(watched)}#cause-${encodeURIComponent(step?.cause ?? causes[0].cause)}`;
+
 /** The current address. `#NAME` is short for `#/clusters/NAME`. */
 export function currentRoute() {
   const [path, query] = location.hash.slice(1).split('?');
@@ -31,9 +34,9 @@ export const refresh = () => dispatchEvent(new Event('refresh'));
 
 /** Stores a filter in the address without adding a history entry. @param {string} key @param {string[]} values */
 export function setQuery(key, ...values) {
-  const { section, query } = currentRoute();
+  const { section, id, query } = currentRoute();
   query.delete(key);
   values.filter(Boolean).forEach((value) => query.append(key, value));
-  history.replaceState(null, '', `#/${section}?${query}`.replace(/\?$/, ''));
+  history.replaceState(null, '', `#/${section}${id && `/${encodeURIComponent(id)}`}?${query}`.replace(/\?$/, ''));
   redraw();
 }

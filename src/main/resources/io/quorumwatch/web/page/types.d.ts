@@ -21,6 +21,7 @@ export interface ClusterBase {
   status: string;
   looked: boolean;
   stale: boolean;
+  starting: boolean;
   leaders: string[];
   labels?: Record<string, string>;
   votes: number;
@@ -29,7 +30,7 @@ export interface ClusterBase {
   failure_tolerance: number | null;
   agents: string[];
   maintenance: MaintenanceWindow[];
-  incident: { id: string; severity: string; opened_at: string; cause: string; subjects: string[]; acknowledgement?: Acknowledgement } | null;
+  incident: { id: string; severity: string; opened_at: string; title: string; cause: string; acknowledgement?: Acknowledgement } | null;
 }
 
 export interface ClusterSummary extends ClusterBase {
@@ -86,13 +87,6 @@ export interface Verdict extends Finding {
   evidence: { fragment_members?: string[][] };
 }
 
-export interface Symptom extends Finding {
-  firing: boolean;
-  flapping?: boolean;
-  held_back_by: string | null;
-  description?: string;
-}
-
 export interface Cause {
   cause: string;
   summary?: string;
@@ -110,14 +104,15 @@ export interface Incident {
   id: string;
   watched: string;
   severity: string;
-  summary: string;
+  message: { title: string; facts: string[]; step: string };
+  step?: { cause?: string };
   opened_at: string;
   resolved_at: string | null;
   resolution?: 'recovered' | 'removed' | null;
-  findings: Symptom[];
   causes: Cause[];
   acknowledgement?: Acknowledgement;
-  events?: IncidentEvent[];
+  /** Absent in the list of incidents. */
+  timeline?: TimelineEvent[];
 }
 
 export interface Acknowledgement {
@@ -132,16 +127,41 @@ export interface Login {
   may_acknowledge: boolean;
 }
 
-export interface IncidentEvent {
+export interface Downtime {
+  ongoing?: boolean;
+  down_seconds?: number;
+  unseen_seconds?: number;
+  planned_seconds?: number;
+}
+
+export interface TimelineEvent extends Downtime {
   at: string;
   kind: string;
-  subject: string;
-  detail: string;
+  subject?: string;
+  detail?: string;
+}
+
+export interface Outage extends Downtime {
+  from: string;
+  incident?: string;
+}
+
+export interface Period {
+  from: string;
+  until: string;
+  state: 'serving' | 'down' | 'planned' | 'unseen';
+}
+
+export interface ServiceRecord {
+  until: string;
+  outages: Outage[];
+  periods: Period[];
 }
 
 export interface Strip {
   name: string;
   intervals: string;
+  days: string;
   ready_seconds: number;
   affected_seconds: number;
   not_ready_seconds: number;
@@ -151,12 +171,14 @@ export interface Strip {
 export interface Uptime {
   serving_seconds: number;
   down_seconds: number;
+  planned_down_seconds: number;
   unseen_seconds: number;
 }
 
 export interface StatusHistory {
   from: string;
   step_seconds: number;
+  days_from: string;
   clusters: Strip[];
 }
 

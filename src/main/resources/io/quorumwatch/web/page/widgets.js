@@ -1,9 +1,9 @@
 // @ts-check
 // Templates that several pages share. Every status has a symbol and a word as well as a colour.
 
-/** @import { ClusterBase, Page, Tone } from './types.js' */
+/** @import { ClusterBase, Incident, Page, Tone } from './types.js' */
 import { html } from './lit-html.js';
-import { clock, label } from './format.js';
+import { isLocalTime, label, moment } from './format.js';
 import { clusterUrl } from './routes.js';
 
 export const SYMBOLS = { good: '✓', warning: '▲', bad: '✕', unknown: '?', info: '◆' };
@@ -17,11 +17,15 @@ export const statusTone = (status) => (status === 'ready' ? 'good' : status === 
 /** @param {string} status */
 export const statusBadge = (status) => badge(statusTone(status), label(status));
 
+/** A check without its first result is no fault. @param {ClusterBase} cluster */
+export const isStarting = ({ stale, looked, starting, incident }) => !stale && !incident && (!looked || starting);
+
 /** @param {ClusterBase} cluster @returns {Tone} */
-export const clusterTone = (cluster) => (cluster.stale || !(cluster.looked || cluster.incident) ? 'unknown' : statusTone(cluster.status));
+export const clusterTone = (cluster) => (cluster.stale || isStarting(cluster) ? 'unknown' : statusTone(cluster.status));
 
 /** @param {ClusterBase} cluster */
-export const clusterBadge = (cluster) => (clusterTone(cluster) === 'unknown' ? badge('unknown', 'Unknown') : statusBadge(cluster.status));
+export const clusterBadge = (cluster) =>
+  clusterTone(cluster) === 'unknown' ? badge('unknown', isStarting(cluster) ? 'Starting' : 'Unknown') : statusBadge(cluster.status);
 
 /** Higher is worse. @param {string | undefined} severity */
 export const severityRank = (severity) => ['info', 'warning', 'page', 'critical'].indexOf(severity ?? '');
@@ -32,17 +36,18 @@ export const severityTone = (severity) => (severity === 'info' || severity === '
 /** @param {string} severity */
 export const severityBadge = (severity) => badge(severityTone(severity), label(severity));
 
+/** @param {{severity: string} | null} incident */
+export const isPaging = (incident) => severityRank(incident?.severity) >= severityRank('page');
+
+/** @param {Incident} incident */
+export const incidentBadge = (incident) => (incident.resolved_at ? badge('good', 'Resolved') : severityBadge(incident.severity));
+
 /** @param {string} name */
 export const clusterLink = (name) => html`<a href=${clusterUrl(name)}>${name}</a>`;
 
 /** A time, with its date unless that is today. @param {string} iso @param {number} now */
-export function time(iso, now) {
-  const date = iso.slice(0, 10);
-  const today = new Date(now).toISOString().startsWith(date);
-  return Number.isNaN(Date.parse(iso))
-    ? iso
-    : html`<time datetime=${iso} title=${new Date(iso).toString()}>${today ? '' : `${date} `}${clock(Date.parse(iso))}</time>`;
-}
+export const time = (iso, now) =>
+  Number.isNaN(Date.parse(iso)) ? iso : html`<time datetime=${iso} title=${isLocalTime() ? iso : new Date(iso).toString()}>${moment(Date.parse(iso), now)}</time>`;
 
 /** @param {Tone} tone @param {unknown} content */
 export const notice = (tone, content) =>

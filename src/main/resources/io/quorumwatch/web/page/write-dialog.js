@@ -27,7 +27,7 @@ export function openDialog(title, fields, writable, write, needsToken = true) {
         ${editable ? [fields, needsToken ? tokenField() : nothing] : nothing}
         <div role="alert">${message}</div>
         <p class="toolbar">
-          ${editable ? html`<button type="submit" ?disabled=${busy}><b>${title}</b></button>` : nothing}
+          ${editable ? html`<button class="primary" type="submit" ?disabled=${busy}>${title}</button>` : nothing}
           <button type="button" @click=${() => dialog.close()}>Close</button>
         </p>
       </form>`,

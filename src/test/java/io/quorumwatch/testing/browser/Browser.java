@@ -67,6 +67,11 @@ public final class Browser implements AutoCloseable {
         driver.get(address.toString());
     }
 
+    /** Sets the zone that pages see as local, by its IANA name. */
+    public void useTimeZone(String zone) {
+        driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));
+    }
+
     /** Waits until the elements that match a CSS selector show all the given texts. */
     public void awaitText(String selector, String... parts) {
         Eventually.passes(

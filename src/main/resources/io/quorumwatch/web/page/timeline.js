@@ -1,0 +1,54 @@
+// @ts-check
+// What happened in an incident: its outages, each member's stops and returns, and who was notified or responded.
+
+/** @import { Incident, TimelineEvent, Tone } from './types.js' */
+import { html, nothing } from './lit-html.js';
+import { byAuthor } from './acknowledgement.js';
+import { groupBy, names, seconds } from './format.js';
+import { downtimeNotes } from './outages.js';
+import { time } from './widgets.js';
+
+/** @typedef {{tone: Tone, title: string, note?: string}} Row */
+
+/** Only the return of service is green, so that no row suggests a recovery during an outage. @type {Record<string, (event: TimelineEvent, incident: Incident) => Row>} */
+const ROWS = {
+  down: (event) => ({
+    tone: 'bad',
+    title: `Down for ${seconds(event.down_seconds)}${event.ongoing ? ' so far' : ''}`,
+    note: downtimeNotes(event),
+  }),
+  serving: (event) => ({ tone: 'good', title: `Serving again after ${seconds(event.down_seconds)}` }),
+  unseen: (event) => ({ tone: 'unknown', title: `Unseen for ${seconds(event.unseen_seconds)}`, note: 'No agent could tell whether the cluster served.' }),
+  'member-stopped': ({ subject }) => ({ tone: 'warning', title: `${subject} stopped` }),
+  'member-unreachable': ({ subject }) => ({ tone: 'warning', title: `${subject} stopped responding` }),
+  'member-returned': ({ subject }) => ({ tone: 'unknown', title: `${subject} responded again` }),
+  'member-restarted': ({ subject }) => ({ tone: 'unknown', title: `${subject} restarted` }),
+  'leader-changed': ({ subject }) => ({ tone: 'unknown', title: `${subject} became the leader` }),
+  'incident-opened': (_, { id }) => ({ tone: 'info', title: 'Incident opened', note: id }),
+  'incident-resolved': ({ detail }) =>
+    detail === 'removed' ? { tone: 'info', title: 'Incident closed: the cluster was removed' } : { tone: 'good', title: 'Incident resolved' },
+  notified: ({ subject, detail }) => ({ tone: 'info', title: `Notified ${subject}`, note: detail }),
+  acknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledged', subject), note: detail }),
+  unacknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledgement undone', subject), note: detail }),
+  'acknowledgement-expired': () => ({ tone: 'info', title: 'Acknowledgement expired' }),
+};
+
+/** @param {Incident} incident @param {number} now */
+export function timeline(incident, now) {
+  const events = mergeReceivers(incident.timeline ?? []).filter(({ kind }) => Object.hasOwn(ROWS, kind));
+  return html`<section class="card">
+    <h2>Timeline</h2>
+    <ol class="timeline">
+      ${events.map((event) => {
+        const { tone, title, note } = ROWS[event.kind](event, incident);
+        return html`<li class=${tone}>${time(event.at, now)}<div><b>${title}</b>${note ? html`<small class="line">${note}</small>` : nothing}</div></li>`;
+      })}
+    </ol>
+  </section>`;
+}
+
+/** Receivers that got the same message in the same second share a row. No other events do. @param {TimelineEvent[]} events @returns {TimelineEvent[]} */
+const mergeReceivers = (events) =>
+  groupBy(events, (event) => (event.kind === 'notified' ? [event.detail, event.at.slice(0, 19)] : events.indexOf(event))).map((group) =>
+    group.length > 1 ? { ...group[0], subject: names(group.map(({ subject }) => subject ?? null)) } : group[0],
+  );
