@@ -39,9 +39,12 @@ final class AlertmanagerIntegration implements Integration {
         return JsonText.of(json);
     }
 
-    /** While the incident stays open, the end of the outage alert is the only notice of the recovery. */
+    /**
+     * While the incident stays open, the end of the outage alert is the only notice of the recovery. It is in the past tense, because
+     * Alertmanager may deliver it minutes later.
+     */
     private static void addRecovery(Map<String, String> annotations, Incident content) {
-        String recovery = content.watched() + " is serving" + downtime(content.durations());
+        String recovery = content.watched() + " returned to service" + downtime(content.durations());
         annotations.put("recovery", recovery);
         if (content.resolution() == null) {
             annotations.put("title", recovery);
@@ -57,8 +60,8 @@ final class AlertmanagerIntegration implements Integration {
         }
         String time = Durations.format(durations.downMs());
         return durations.outages() > 1
-                ? " again (" + durations.outages() + " outages, " + time + " in total)"
-                : " again after " + time;
+                ? " (" + durations.outages() + " outages, " + time + " in total)"
+                : " after " + time;
     }
 
     @Override

@@ -102,8 +102,7 @@ class AlertmanagerRecipesIT {
     private static AlertmanagerServer withShortTimers(String configuration) {
         ObjectNode config = Pods.yaml(configuration);
         config.findParents("group_wait").forEach(route -> ((ObjectNode) route).put("group_wait", "1s"));
-        config.withObject("/route").put("group_interval", "1s");
-        return AlertmanagerServer.start(config.toString().replaceAll("(?<=\"group_interval\":\")\\w+", "1s"));
+        return AlertmanagerServer.start(config.toString().replace("\"20s\"", "\"1s\""));
     }
 
     private void awaitChat(String title) {
