@@ -107,7 +107,7 @@ class WebUiProxyIT {
         assertThat(browser.texts(".clusters b")).startsWith("c250", "c200", "c120", "c1", "c2");
         browser.awaitText("body", "No current data for c200");
         browser.awaitText(".clusters .acknowledged", "Acknowledged by " + MARKUP);
-        browser.awaitText(".headline.paging", "c250 is down", "Also check c120, c200.");
+        browser.awaitText(".headline.paging", "c250 is down", "2 more clusters to check: c120, c200.");
         browser.awaitText(".clusters .paging", "Page", "c250 is down");
         browser.checkLayout("overview");
         browser.click(".labels button");

@@ -37,6 +37,6 @@ export function availabilityTable(history) {
     return [period, percent(uptime), seconds(down), seconds(planned), seconds(unseen)];
   };
   return history
-    ? table(['Period', 'Availability', 'Down', 'Of it planned', 'Unseen'], [row('24 hours', history.availability['24h']), row('30 days', history.availability['30d'])])
+    ? table(['Period', 'Availability', 'Down', 'Down as planned', 'Unseen'], [row('24 hours', history.availability['24h']), row('30 days', history.availability['30d'])])
     : nothing;
 }

@@ -17,7 +17,7 @@ const LEGEND = { r: 'Serving', n: 'Down', m: 'Down for maintenance', p: 'Partly 
 /** @param {ServiceRecord | null} record @param {Strip | undefined} status @param {number} now */
 export function historyCard(record, status, now) {
   const periods = record?.periods ?? [];
-  const until = record ? Date.parse(record.until) : now;
+  const until = record ? endOf(record) : now;
   const earliest = until - currentRange().days * DAY_MS;
   const from = periods.length ? Math.max(earliest, Date.parse(periods[0].from)) : earliest;
   const stepMs = Math.max(1, (until - from) / BARS);
@@ -27,6 +27,12 @@ export function historyCard(record, status, now) {
     <div class="axis"><small>${moment(from, now)}${from > earliest ? ', first observed' : ''}</small><small>Now</small></div>
     ${availabilityTable(status)} <small>${stripSummary(status)}</small>
   </section>`;
+}
+
+/** The time since the latest scrape is always unseen, and is left out. @param {ServiceRecord} record */
+function endOf({ periods, until }) {
+  const seenUntil = Date.parse(periods.filter(({ state }) => state !== 'unseen').at(-1)?.until ?? until);
+  return Date.parse(until) - seenUntil < MIN_UNSEEN_MS ? seenUntil : Date.parse(until);
 }
 
 /** Any downtime marks its bar, however short it was. @param {Period[]} periods @param {number} from @param {number} stepMs */

@@ -92,7 +92,7 @@ function overallHeadline(clusters) {
   const [worst, ...others] = clusters.filter((cluster) => cluster.incident || !(isStarting(cluster) || clusterTone(cluster) === 'good'));
   if (worst) {
     const content = clusterHeadline(worst);
-    const facts = others.length ? `Also check ${names(others.map(({ name }) => name), 5)}.` : '';
+    const facts = others.length ? `${count(others.length, 'more cluster')} to check: ${names(others.map(({ name }) => name), 5)}.` : '';
     return { ...content, title: html`<a href=${clusterUrl(worst.name)}>${content.title}</a>`, facts };
   }
   const starting = clusters.filter(isStarting).length;
