@@ -24,7 +24,8 @@ final class ChatGroup {
             return !reportsOutage()
                     && resolved.stream()
                             .map(each -> each.json().getJsonObject("annotations"))
-                            .anyMatch(each -> each.getString("recovery", "").matches("kv returned to service .*\\d (s|min).*"));
+                            .anyMatch(each ->
+                                    each.getString("recovery", "").matches("kv returned to service .*\\d (s|min).*"));
         }
 
         @Override
