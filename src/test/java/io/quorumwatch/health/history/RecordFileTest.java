@@ -1,5 +1,6 @@
 package io.quorumwatch.health.history;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import static io.quorumwatch.health.history.SampledCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -129,6 +130,7 @@ class RecordFileTest {
         new RecordFile(StateDirectories.of(directory), restored).restore();
     }
 
+    @CanIgnoreReturnValue
     private Path store(String content) throws IOException {
         return Files.writeString(
                 Files.createDirectory(directory.resolve("history")).resolve("status.json"), content);
