@@ -267,13 +267,19 @@ public final class ServiceTimeline {
         return period.isProvisional() && !period.from.isBefore(added.from);
     }
 
-    /** Between two failures, a moment without symptoms does not show that clients were served. */
+    /**
+     * Between two failures, a moment without symptoms does not show that clients were served. Nor is a brief time unseen if the later failure
+     * is known to have lasted through it, as a failover does.
+     */
     private static boolean isGapInOutage(@Nullable Period before, Period gap, Period after) {
-        return before != null
-                && before.kind == Kind.DOWN
-                && gap.kind == Kind.SERVING
-                && after.kind == Kind.DOWN
-                && after.from.isBefore(gap.from.plus(MIN_DOWNTIME));
+        if (before == null || before.kind != Kind.DOWN || after.kind != Kind.DOWN) {
+            return false;
+        }
+        return gap.kind == Kind.SERVING
+                ? after.from.isBefore(gap.from.plus(MIN_DOWNTIME))
+                : gap.evidence.equals(Service.Reason.CANNOT_SEE.word())
+                        && after.from.isBefore(gap.from)
+                        && gap.length().compareTo(Service.MAX_PAUSE) <= 0;
     }
 
     private ServiceTimeline closing(Deque<Period> kept, Period last, Period next) {
