@@ -64,7 +64,13 @@ class HistoryRoutesVertxTest {
     void listsEachOutageWithItsLengthAndIncident() throws Exception {
         JsonObject json = site.json("/api/v1/clusters/acme/outages");
 
-        assertThat(rows(json.getJsonArray("outages"), "from", "down_seconds", "unseen_seconds", "planned_seconds", "incident"))
+        assertThat(rows(
+                        json.getJsonArray("outages"),
+                        "from",
+                        "down_seconds",
+                        "unseen_seconds",
+                        "planned_seconds",
+                        "incident"))
                 .containsExactly("200 20 0 20 acme-1", "100 50 10 0 acme-1", "10 3 0 0 null");
         assertThat(rows(json.getJsonArray("periods"), "from", "state"))
                 .containsSubsequence("100 down", "130 unseen", "140 down", "160 serving", "200 planned", "220 serving");
@@ -92,7 +98,14 @@ class HistoryRoutesVertxTest {
 
         assertThat(acme.getJsonObject("availability").getJsonObject("24h"))
                 .isEqualTo(JsonObject.of(
-                        "serving_seconds", 167, "down_seconds", 73, "planned_down_seconds", 20, "unseen_seconds", 86_160));
+                        "serving_seconds",
+                        167,
+                        "down_seconds",
+                        73,
+                        "planned_down_seconds",
+                        20,
+                        "unseen_seconds",
+                        86_160));
         assertThat(acme.getString("intervals")).hasSize(96).endsWith("un");
         assertThat(acme.getString("days")).hasSize(30).endsWith("un");
         assertThat(Instant.parse(acme.getString("observed_since"))).isEqualTo(START);
@@ -104,7 +117,8 @@ class HistoryRoutesVertxTest {
                 .map(JsonObject.class::cast)
                 .map(row -> {
                     StringBuilder text = new StringBuilder()
-                            .append(Duration.between(START, Instant.parse(row.getString(time))).toSeconds());
+                            .append(Duration.between(START, Instant.parse(row.getString(time)))
+                                    .toSeconds());
                     List.of(fields).forEach(field -> text.append(' ').append(row.getValue(field)));
                     return text.toString();
                 })
@@ -113,7 +127,15 @@ class HistoryRoutesVertxTest {
 
     private static Incident opened(Instant at) {
         RankedCause cause = new RankedCause(
-                RankedCause.UNKNOWN, Likelihood.POSSIBLE, List.of(), List.of(), List.of(), List.of(), "Wait.", List.of(), false);
+                RankedCause.UNKNOWN,
+                Likelihood.POSSIBLE,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of(),
+                "Wait.",
+                List.of(),
+                false);
         return new Incident("acme", ID, IncidentState.OPENED, at, at, null, Severity.PAGE, List.of(), List.of(cause));
     }
 

@@ -128,7 +128,10 @@ class IncidentRoutesVertxTest {
                 .isEqualTo("unknown");
         Incident resolved = says(flows());
         JsonObject ended = site.json(PATH + "/" + incident.id());
-        assertThat(ended.remove("timeline")).asString().contains("incident-resolved").doesNotContain("round-stall");
+        assertThat(ended.remove("timeline"))
+                .asString()
+                .contains("incident-resolved")
+                .doesNotContain("round-stall");
         assertThat(ended.remove("events")).asString().contains("ended", "round-stall");
         assertThat(((JsonObject) ended.remove("message")).getString("title")).isEqualTo("acme has recovered");
         assertThat(ended)

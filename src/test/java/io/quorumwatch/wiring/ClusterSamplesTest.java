@@ -66,6 +66,10 @@ class ClusterSamplesTest {
 
     private ClusterSamples samples(FleetSources fleet) {
         return new ClusterSamples(
-                records, local, new IncidentBoard(), () -> new MaintenanceSchedule(List.of(), Map.of(), List.of()), fleet);
+                records,
+                local,
+                new IncidentBoard(),
+                () -> new MaintenanceSchedule(List.of(), Map.of(), List.of()),
+                fleet);
     }
 }

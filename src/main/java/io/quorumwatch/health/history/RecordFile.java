@@ -1,12 +1,12 @@
 package io.quorumwatch.health.history;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.disk.FormatVersion;
 import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.disk.StateFile;
 import java.io.IOException;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Persists the {@link ClusterRecords} in the state directory. Thread-safe; every method blocks. */
 public final class RecordFile {

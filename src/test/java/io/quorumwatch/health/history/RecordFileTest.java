@@ -1,11 +1,10 @@
 package io.quorumwatch.health.history;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import java.util.List;
 import static io.quorumwatch.health.history.SampledCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.health.recovery.LastKnownMembers;
 import io.quorumwatch.health.recovery.LastKnownMembers.Entry;

@@ -1,5 +1,6 @@
 package io.quorumwatch.health.history;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import static io.quorumwatch.health.history.SampledCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -66,7 +67,7 @@ class RecordSamplerTest {
         Kind kind = Kind.SERVING;
         acme.serves(20);
         for (int second = 0; second < 3000; second++) {
-            kind = random.nextInt(15) == 0 ? Kind.values()[random.nextInt(3)] : kind;
+            kind = random.nextInt(15) == 0 ? List.of(Kind.values()).get(random.nextInt(3)) : kind;
             acme.timeline =
                     acme.timeline.with(new Period(kind, acme.now.minusSeconds(random.nextInt(10)), acme.now, "", null));
             acme.pass(kind, 1);
@@ -225,6 +226,7 @@ class RecordSamplerTest {
         assertThat(acme.records.snapshot()).isEmpty();
     }
 
+    @CanIgnoreReturnValue
     static Cursor fetch(ClusterRecords from, ClusterRecords into, Cursor cursor) throws IOException {
         return RecordCodec.merge(into, RecordCodec.respond(from, RecordCodec.request(cursor)));
     }
