@@ -1,9 +1,9 @@
 package io.quorumwatch.health.history;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import static io.quorumwatch.health.history.SampledCluster.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.health.history.ClusterRecords.Cursor;
 import io.quorumwatch.health.history.RecordView.Outage;
