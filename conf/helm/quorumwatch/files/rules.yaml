@@ -387,7 +387,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member keeps restarting{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes. Up to three restarts do not count if they follow a logged shutdown or repair the member. Nor do up to five rolling restarts of all members. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". No action is needed if you restarted it yourself. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes. Up to three restarts do not count if they follow a logged shutdown or repair the member. Nor do up to five rolling restarts of all members. It ends once the member has run for 2 minutes, and for three times as long as it usually did. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". No action is needed if you restarted it yourself. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCrossSafetyViolated
         expr: quorumwatch:condition_firing:alerting{condition="cross-safety-violated"}
         labels:
@@ -960,8 +960,8 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: PostgreSQL is not running on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster''s may differ. Run `patronictl list` to see the state of the node. Unless it is being created, read the Patroni and PostgreSQL logs on the node''s host and check the free space with `df`. If the list says "Maintenance mode: on", the cluster is paused, and Patroni neither starts PostgreSQL nor fails over. Run `patronictl resume` once the maintenance allows it. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          summary: '{{ $labels.watched }}: Patroni does not report PostgreSQL as running on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPrimaryElectionSlow
         expr: quorumwatch:condition_firing:alerting{condition="primary-election-slow"}
         labels:
@@ -1297,7 +1297,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a voter is not watched{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The cluster lists a voter that is not in the agent's configuration, so its faults go unnoticed. Add the voters to the members of {{ $labels.watched }} in the agent's configuration, or follow the member list with `discover.member-list`. If you leave voters out on purpose, set the parameter committee-size. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: 'The cluster lists a voter that is not in the agent''s configuration, so its faults go unnoticed. Check which of these voters still run: the voters. Add those to the members of {{ $labels.watched }} in the agent''s configuration, or follow the member list with `discover.member-list`. One that is gone for good counts for the quorum until you remove it from the cluster. If you leave voters out on purpose, set the parameter committee-size. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchWatcherBlind
         expr: quorumwatch:condition_firing:alerting{condition="watcher-blind"}
         labels:

@@ -99,7 +99,7 @@ lead-change-stuck: A {term:member} has not finished starting or draining as the 
 crash-loop: >-
   A {term:member} has started at least {crash-loop-starts-warning} times in 10 minutes. It pages at {crash-loop-starts-page} starts in 30
   minutes. Up to three restarts do not count if they follow a logged shutdown or repair the {term:member}. Nor do up to five rolling
-  restarts of all {term:members}.
+  restarts of all {term:members}. It ends once the {term:member} has run for 2 minutes, and for three times as long as it usually did.
 resources-outside-baseline: >-
   CPU usage is above {committee-cpu-share} cores (committee server) or {client-cpu-share} cores (client), or resident memory is outside
   {committee-memory-least-mb} to {committee-memory-most-mb} MB (committee server), {aggregator-memory-least-mb} to

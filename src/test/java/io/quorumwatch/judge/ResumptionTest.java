@@ -138,15 +138,18 @@ class ResumptionTest {
         scene.run(10);
         for (int start = 0; start < 3; start++) {
             scene.actor(3).restarts();
-            scene.run(60);
+            scene.run(150);
         }
         scene.expectFiring(Condition.CRASH_LOOP, "server-3", Severity.PAGE);
         scene.agentRestartsWithItsJournal(AWAY);
-        scene.run(20 * 60);
+        scene.run(30);
         scene.expectFiring(Condition.CRASH_LOOP, "server-3", Severity.PAGE);
         scene.expect(Condition.CRASH_LOOP, "server-1", VerdictState.OK);
-        scene.run(12 * 60);
+        scene.run(4 * 60);
         scene.expect(Condition.CRASH_LOOP, "server-3", VerdictState.OK);
+        scene.actor(3).restarts();
+        scene.run(10);
+        scene.expectFiring(Condition.CRASH_LOOP, "server-3", Severity.PAGE);
     }
 
     @Test

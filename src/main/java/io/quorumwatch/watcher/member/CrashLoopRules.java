@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,11 @@ import org.jspecify.annotations.Nullable;
 final class CrashLoopRules {
 
     private static final Duration WARNING_WINDOW = Duration.ofMinutes(10);
+
+    /** A loop has ended once its member has run for this long, and for {@link #QUIET_INTERVALS} of its usual intervals. */
+    private static final Duration MIN_QUIET = Duration.ofMinutes(2);
+
+    private static final int QUIET_INTERVALS = 3;
 
     /** A fault that follows the leader or the load also stops members in turn, so only this many rolling restarts are excused. */
     private static final int MAX_PASSES = 5;
@@ -48,6 +54,7 @@ final class CrashLoopRules {
             Signal.PARTIALS_SUBMITTED);
 
     private final Map<String, StartHistory> histories = new HashMap<>();
+    private final Map<String, Instant> quietTimes = new HashMap<>();
     private final Set<String> revealRestarts = new HashSet<>();
 
     /** The members whose port has been closed at the same time as a peer's, since they last restarted. */
@@ -56,6 +63,7 @@ final class CrashLoopRules {
     void retain(Set<String> members) {
         overlapped.retainAll(members);
         histories.keySet().retainAll(members);
+        quietTimes.keySet().retainAll(members);
         revealRestarts.retainAll(members);
     }
 
@@ -128,7 +136,10 @@ final class CrashLoopRules {
                 .with(Figures.STANDS_UNTIL, trueUntil(restarts, plan))
                 .get();
         boolean critical = restarts.size() >= plan.limit(Limit.STARTS_PAGE);
-        if (!restarts.isEmpty() && (critical || recent >= plan.limit(Limit.STARTS_WARNING))) {
+        Instant quietAt = quietAt(restarts);
+        quietTimes.put(member.name(), quietAt);
+        boolean ended = member.observed().up() && !now.isBefore(quietAt);
+        if (!restarts.isEmpty() && !ended && (critical || recent >= plan.limit(Limit.STARTS_WARNING))) {
             Severity severity = critical ? Severity.CRITICAL : Severity.WARNING;
             findings.reportTrue(
                     Condition.CRASH_LOOP, member.name(), restarts.get(restarts.size() - 1), severity, evidence);
@@ -144,8 +155,21 @@ final class CrashLoopRules {
         if (restarts.isEmpty() || restarts.size() < plan.limit(Limit.STARTS_WARNING)) {
             return null;
         }
-        return restarts.get(restarts.size() - 1)
-                .plus(restarts.size() >= plan.limit(Limit.STARTS_PAGE) ? StartHistory.WINDOW : WARNING_WINDOW);
+        Duration window = restarts.size() >= plan.limit(Limit.STARTS_PAGE) ? StartHistory.WINDOW : WARNING_WINDOW;
+        return Instants.earlier(restarts.get(restarts.size() - 1).plus(window), quietAt(restarts));
+    }
+
+    /** When the loop counts as ended. Its starts are kept, so a further one makes the condition true again at once. */
+    private static Instant quietAt(List<Instant> restarts) {
+        if (restarts.size() < 2) {
+            return Instant.MAX;
+        }
+        List<Duration> intervals = IntStream.range(1, restarts.size())
+                .mapToObj(index -> Duration.between(restarts.get(index - 1), restarts.get(index)))
+                .sorted()
+                .toList();
+        Duration usual = intervals.get(intervals.size() / 2).multipliedBy(QUIET_INTERVALS);
+        return restarts.get(restarts.size() - 1).plus(usual.compareTo(MIN_QUIET) > 0 ? usual : MIN_QUIET);
     }
 
     private static UnknownReason whyUnknown(MemberView member) {
@@ -156,7 +180,7 @@ final class CrashLoopRules {
     }
 
     Instant nextDeadline(Instant now) {
-        Instant next = Instant.MAX;
+        Instant next = quietTimes.values().stream().filter(now::isBefore).reduce(Instant.MAX, Instants::earlier);
         for (StartHistory history : histories.values()) {
             next = Instants.earlier(next, history.nextExpiry(now, WARNING_WINDOW));
         }
