@@ -36,6 +36,9 @@ public record LogEvent(
     public static final int LONGEST_LINE = 512;
     public static final int MOST_FIELDS = 16;
 
+    /** The name of the event for a line with one of the profile's {@code fatal-errors}. Its {@code line} is only that text. */
+    public static final String FATAL_ERROR = "fatal-error";
+
     public LogEvent {
         SortedMap<String, String> bounded = new TreeMap<>();
         fields.forEach((key, value) -> bounded.put(key, bounded(value)));

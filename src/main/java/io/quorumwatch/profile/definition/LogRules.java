@@ -14,8 +14,9 @@ import java.util.Map;
  *
  * @param lines which lines mean what, in order: the first that fits decides
  * @param fields the names under which events carry what lines say, each with the keys under which lines may say it
+ * @param fatalErrors texts that a member logs when it cannot run. A message quotes only such a text, because the rest can hold secrets
  */
-public record LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
+public record LogRules(List<LineRule> lines, Map<String, List<String>> fields, List<String> fatalErrors) {
 
     /** The field that carries the instance a line is about; lines about another are not the cluster's. */
     public static final String INSTANCE = "instance";
@@ -32,9 +33,15 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
     public LogRules {
         lines = List.copyOf(lines);
         fields = Map.copyOf(fields);
+        fatalErrors = List.copyOf(fatalErrors);
     }
 
-    /** Parses the optional sections {@code logs} and {@code log-fields}. */
+    /** Rules without fatal errors. */
+    public LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
+        this(lines, fields, List.of());
+    }
+
+    /** Parses the optional sections {@code logs}, {@code log-fields} and {@code fatal-errors}. */
     static LogRules read(Layers layers) {
         List<LineRule> lines = new ArrayList<>();
         layers.merged("logs").forEach((name, patterns) -> {
@@ -51,7 +58,18 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
         if (fields.size() > LogEvent.MOST_FIELDS) {
             throw layers.last("log-fields").invalid(fields.size() + " names", "at most " + LogEvent.MOST_FIELDS);
         }
-        return new LogRules(lines, fields);
+        List<String> fatalErrors = layers.all("fatal-errors")
+                .flatMap(list -> list.items().stream())
+                .map(LogRules::fatalError)
+                .toList();
+        return new LogRules(lines, fields, fatalErrors);
+    }
+
+    private static String fatalError(ProfileNode item) {
+        if (item.text().strip().length() < LineRule.SHORTEST) {
+            throw item.invalid("at least " + LineRule.SHORTEST + " characters");
+        }
+        return item.text();
     }
 
     private static LineRule rule(String name, ProfileNode entry) {

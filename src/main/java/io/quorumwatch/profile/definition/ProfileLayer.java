@@ -46,6 +46,7 @@ public record ProfileLayer(
                 "restart",
                 "logs",
                 "log-fields",
+                "fatal-errors",
                 "verbose-logs",
                 "capabilities",
                 "terminology",

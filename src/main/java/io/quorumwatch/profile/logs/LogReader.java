@@ -97,8 +97,11 @@ public final class LogReader implements EventReader {
         unstructured += parsed.structured() ? 0 : 1;
         LineRule rule = classifier.ruleOf(parsed);
         MemberConfig config = members.get(member);
-        if (rule == null || config == null) {
+        if (config == null) {
             return null;
+        }
+        if (rule == null) {
+            return fatalError(config, parsed, readAt);
         }
         Map<String, String> fields = fields(parsed);
         String lineInstance = fields.get(LogRules.INSTANCE);
@@ -117,12 +120,42 @@ public final class LogReader implements EventReader {
         if (peer != null) {
             fields.put(LogRules.PEER, peers.nameOf(peer));
         }
-        Instant written = parsed.at();
-        Instant at = written == null || written.isAfter(readAt)
+        return new LogEvent(
+                watched,
+                member,
+                config.role(),
+                time(member, parsed, readAt),
+                readAt,
+                rule.kind(),
+                fields,
+                parsed.whole(),
+                rule.name());
+    }
+
+    /** Searches the whole line, because structured logs put the error in a field. */
+    private @Nullable LogEvent fatalError(MemberConfig member, LogLine line, Instant readAt) {
+        for (String error : rules.fatalErrors()) {
+            if (line.whole().contains(error)) {
+                return new LogEvent(
+                        watched,
+                        member.name(),
+                        member.role(),
+                        time(member.name(), line, readAt),
+                        readAt,
+                        EventKind.CUSTOM,
+                        Map.of(),
+                        error,
+                        LogEvent.FATAL_ERROR);
+            }
+        }
+        return null;
+    }
+
+    private Instant time(String member, LogLine line, Instant readAt) {
+        Instant written = line.at();
+        return written == null || written.isAfter(readAt)
                 ? readAt
                 : clocks.computeIfAbsent(member, name -> new WriterClock()).ours(written, readAt);
-        return new LogEvent(
-                watched, member, config.role(), at, readAt, rule.kind(), fields, parsed.whole(), rule.name());
     }
 
     private Map<String, String> fields(LogLine line) {
