@@ -158,8 +158,15 @@ class ArchitectureTest {
     /** The API packages also hold internals, so each new public type must be classified on purpose. */
     @Test
     void noTypeJoinsTheApiByAccident() throws IOException {
-        Set<String> supported =
-                Set.of("Action", "AgentOptions", "ClientCheck", "Durations", "FirstStep", "IncidentFact", "Outage");
+        Set<String> supported = Set.of(
+                "Action",
+                "AgentOptions",
+                "ClientCheck",
+                "Durations",
+                "FirstStep",
+                "IncidentFact",
+                "Outage",
+                "Situation");
         Set<String> internal = Set.of(
                 "AlertLabels",
                 "AllowedHosts",
@@ -197,6 +204,23 @@ class ArchitectureTest {
         onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "time");
         onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "time", "desk.evidence");
         onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "time", "desk", "health.restart");
+    }
+
+    @Test
+    void theRankingDecidesNoMessageAndNoRestart() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(in("incident.situation"), in("incident.summary"), in("health.restart"))
+                .or()
+                .haveNameMatching(".*\\.(Procedures|Proposal|SituationStatements|RoutineWork)")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.(RankedCause|CauseTracker|TrackedCause|Review|CauseReport)(\\$.*)?")
+                .orShould()
+                .callMethodWhere(target(nameMatching("causes|firstCause|causeOf"))
+                        .and(target(owner(nameMatching(".*\\.Incident")))))
+                .because("a contributor must find the source of any message in the table of situations")
+                .check(CLASSES);
     }
 
     @Test

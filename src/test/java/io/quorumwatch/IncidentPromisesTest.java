@@ -13,7 +13,8 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.answer.AnswerPromises;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartObstacle;
+import io.quorumwatch.incident.TestAdvice;
+import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.judge.EvaluationOracle;
 import io.quorumwatch.lab.CauseScore;
 import io.quorumwatch.lab.MessageScore;
@@ -232,9 +233,7 @@ class IncidentPromisesTest {
                     RestartAdvice.of(cluster, member, incident.at(), Instant.MIN, DcsHealth.UNKNOWN, incident);
             ApprovalPromise.check(cluster.state(), member, advice);
             RepairPromise.check(cluster.state(), member, advice, incident);
-            if (cluster.state().allScraped()) {
-                StepPromise.agreesWithAdvice(incident, member, advice);
-            }
+            StepPromise.agreesWithAdvice(incident, member, advice);
             for (RankedCause cause : incident.causes()) {
                 // Fencing must not wait for restart advice, and neither must replacing a member that never gets to
                 // serve.
@@ -248,14 +247,14 @@ class IncidentPromisesTest {
                         && !advice.safe()) {
                     assertThat(cause.next())
                             .as(incident.id())
-                            .contains(RestartObstacle.PREFIX)
+                            .contains(Procedures.REFUSAL)
                             // A step that restarts several members gives the reason of the first.
                             .containsAnyOf(
                                     "First ", advice.explanation().replaceFirst("^" + Pattern.quote(member), ""));
                     FirstStep first = cause.firstStep();
                     assertThat(first).as(cause.next()).isNotNull();
 
-                    assertThat(RestartWording.stops(RestartObstacle.removeFrom(" " + first.text()), member))
+                    assertThat(RestartWording.stops(TestAdvice.withoutRefusal(" " + first.text()), member))
                             .as(first.text())
                             .isFalse();
                 }
@@ -265,9 +264,9 @@ class IncidentPromisesTest {
 
     private void check(Incident incident) {
         StepPromise.neverWaitsInAnOutage(incident);
-        assertThat(incident.firstCause().next())
-                .as("a present cause ranks above a recovered one: %s", incident)
-                .doesNotContain("Still active");
+        assertThat(incident.situations().isEmpty())
+                .as("an open incident has a row: %s", incident)
+                .isEqualTo(incident.resolved());
         boolean pages = incident.conditions().stream()
                 .anyMatch(each -> each.firing() && each.severity().pages());
         boolean pageEnded = !pages && paging.remove(incident.watched());

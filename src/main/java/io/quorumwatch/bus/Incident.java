@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *     resolved. Empty for the agent's own incidents, and from an older agent
  * @param summary the text that states it. Null for the agent's own incidents, from an older agent, and in a copy with other content
  * @param outage its present or latest outage; null if it has had none, and from an older agent
+ * @param situations the rows that match, in the order of the table; empty where {@link Situation#of} says so
  */
 public record Incident(
         String watched,
@@ -44,7 +45,8 @@ public record Incident(
         @Nullable Durations durations,
         List<IncidentFact> facts,
         @Nullable String summary,
-        @Nullable Outage outage)
+        @Nullable Outage outage,
+        List<Situation> situations)
         implements BusMessage {
 
     private static final DateTimeFormatter ID_TIME =
@@ -54,6 +56,43 @@ public record Incident(
         conditions = List.copyOf(conditions);
         causes = List.copyOf(causes);
         facts = List.copyOf(facts);
+        situations = List.copyOf(situations);
+    }
+
+    /** An incident without situations. */
+    public Incident(
+            String watched,
+            String id,
+            IncidentState state,
+            Instant at,
+            Instant openedAt,
+            @Nullable Instant resolvedAt,
+            Severity severity,
+            List<IncidentCondition> conditions,
+            List<RankedCause> causes,
+            @Nullable Resolution resolution,
+            @Nullable Impact impact,
+            @Nullable Durations durations,
+            List<IncidentFact> facts,
+            @Nullable String summary,
+            @Nullable Outage outage) {
+        this(
+                watched,
+                id,
+                state,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                causes,
+                resolution,
+                impact,
+                durations,
+                facts,
+                summary,
+                outage,
+                List.of());
     }
 
     /** An incident without an outage. */
@@ -214,7 +253,8 @@ public record Incident(
                 durations,
                 facts,
                 summary,
-                outage);
+                outage,
+                situations);
     }
 
     /** Returns this incident resolved because its cluster was removed. */
@@ -259,7 +299,8 @@ public record Incident(
                 durations,
                 facts,
                 null,
-                outage);
+                outage,
+                situations);
     }
 
     /** Returns this incident with other causes. */
@@ -279,7 +320,29 @@ public record Incident(
                 durations,
                 facts,
                 null,
-                outage);
+                outage,
+                situations);
+    }
+
+    /** Returns this incident with other situations. */
+    public Incident withSituations(List<Situation> matches) {
+        return new Incident(
+                watched,
+                id,
+                state,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                causes,
+                resolution,
+                impact,
+                durations,
+                facts,
+                null,
+                outage,
+                matches);
     }
 
     /** Returns this incident with the text that states it. */
@@ -299,7 +362,8 @@ public record Incident(
                 durations,
                 facts,
                 text,
-                outage);
+                outage,
+                situations);
     }
 
     /** Returns this incident with another outage. */
@@ -319,7 +383,8 @@ public record Incident(
                 durations,
                 facts,
                 summary,
-                next);
+                next,
+                situations);
     }
 
     /** Returns the id of an incident that opens at this time. */

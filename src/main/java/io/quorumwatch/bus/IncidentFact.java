@@ -59,11 +59,17 @@ public record IncidentFact(
         /** A kind that only a later release knows. */
         OTHER,
         /** The cluster went down, and has not been seen to serve since. */
-        OUTAGE;
+        OUTAGE,
+        /** The condition in the detail has shown that committed entries were lost. New writes do not bring them back. */
+        DATA_LOST,
+        /** They do not respond, and their log has since had the error in the detail. */
+        FATAL_ERROR,
+        /** The member list has had another peer address for them since just before the incident, the one in the detail. */
+        ADDRESS_CHANGED;
 
         /** Whether it is an event, and not a state. */
         public boolean isChange() {
-            return this == RESTARTED || this == LEADER_CHANGED;
+            return this == RESTARTED || this == LEADER_CHANGED || this == DATA_LOST;
         }
     }
 

@@ -64,6 +64,7 @@ final class JsonMapping {
             .addMixIn(IncidentCondition.class, ConditionDefaults.class)
             .addMixIn(LogEvent.class, EventNames.class)
             .addMixIn(RankedCause.class, CauseNames.class)
+            .addMixIn(Situation.class, OptionalStep.class)
             .addMixIn(MemberReading.class, OptionalCause.class)
             .addMixIn(MemberStatus.Connection.class, OptionalCause.class)
             .addMixIn(ClientCheck.class, OptionalCause.class)
@@ -74,6 +75,11 @@ final class JsonMapping {
     interface OptionalCause {
         @JsonInclude(JsonInclude.Include.NON_NULL)
         RequestFailure cause();
+    }
+
+    interface OptionalStep {
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        FirstStep firstStep();
     }
 
     interface DoubtNames {
@@ -90,6 +96,9 @@ final class JsonMapping {
 
         @JsonInclude(JsonInclude.Include.NON_NULL)
         Outage outage();
+
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Situation> situations();
     }
 
     interface ConditionDefaults {

@@ -505,4 +505,9 @@ public enum Condition implements ConditionSpec {
     public @Nullable Hold page() {
         return page;
     }
+
+    /** Whether the condition shows that committed entries are gone. */
+    public static boolean isLossOfData(String key) {
+        return HISTORY_LOST.key().equals(key) || HISTORY_REWRITTEN.key().equals(key);
+    }
 }

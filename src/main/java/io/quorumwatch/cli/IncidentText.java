@@ -30,7 +30,7 @@ record IncidentText(PrintWriter out, Colour colour) {
         }
         acknowledgement(incident).ifPresent(text -> out.println("    " + text));
         out.println("    cause: " + called(cause) + (isUnknown(cause) ? "" : " (" + likelihood(cause) + ")"));
-        out.println("    next:  " + step(cause));
+        out.println("    next:  " + step(incident.has("situation") ? incident.path("situation") : cause));
         if (!findings.over().isEmpty()) {
             out.println("    resolved: " + Findings.inShort(findings.over()));
         }
@@ -44,9 +44,10 @@ record IncidentText(PrintWriter out, Colour colour) {
                         + Findings.since(Findings.byTime(standing).get(0));
     }
 
-    /** Everything: timeline, causes with evidence for and against, next steps. */
+    /** Everything: the situations with their procedures, the conditions, and the causes with the evidence for and against them. */
     void whole(JsonNode incident) {
         statement(incident).ifPresent(text -> out.printf("%s%n%n", text));
+        situations(incident);
         out.println("incident " + incident.path("id").asText());
         out.println("  cluster   " + incident.path("watched").asText());
         out.println("  severity  " + colour.of(incident.path("severity").asText()));
@@ -74,6 +75,7 @@ record IncidentText(PrintWriter out, Colour colour) {
             timeline(findings.over(), severity -> severity.toUpperCase(Locale.ROOT));
             out.println();
         }
+        out.println("possible causes");
         int rank = 1;
         for (JsonNode cause : incident.path("causes")) {
             out.println(
@@ -81,8 +83,24 @@ record IncidentText(PrintWriter out, Colour colour) {
             facts("for", cause.path("for"));
             facts("against", cause.path("against"));
             facts("unknown", cause.path("unknown"));
-            out.println("   next     " + step(cause));
+            if (!incident.path("situations")
+                    .findValuesAsText("next")
+                    .contains(cause.path("next").asText())) {
+                out.println("   next     " + step(cause));
+            }
             rank++;
+        }
+    }
+
+    /** The rows that match, with their procedures. That of the message comes first. */
+    private void situations(JsonNode incident) {
+        JsonNode leading = incident.path("situation");
+        List<JsonNode> rows = new ArrayList<>();
+        incident.path("situations").forEach(row -> rows.add(row.equals(leading) ? 0 : rows.size(), row));
+        for (JsonNode row : rows) {
+            out.println("situation " + colour.strong(row.path("row").asText())
+                    + (row.hasNonNull("title") ? ": " + row.path("title").asText() : ""));
+            out.printf("   next     %s%n%n", step(row));
         }
     }
 
@@ -147,9 +165,9 @@ record IncidentText(PrintWriter out, Colour colour) {
         return isUnknown(cause) ? name + ", check " + whom + " first" : name + " on " + whom;
     }
 
-    /** The lines of a numbered list are indented like the first. Any other escaped line break stays escaped. */
+    /** Further lines are indented like the first, so that none can pass for another field. */
     private static String step(JsonNode cause) {
-        return cause.path("next").asText().replaceAll("(\n|\\\\u000A(?=\\d+\\. ))", "\n" + " ".repeat(12));
+        return cause.path("next").asText().replaceAll("(\n|\\\\u000A)", "\n" + " ".repeat(12));
     }
 
     private static boolean isUnknown(JsonNode cause) {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.JsonLines;
@@ -98,7 +99,9 @@ final class ReplayPrinter {
                 + incident.state().word() + " " + incident.severity().word().toUpperCase(Locale.ROOT) + ": "
                 + cause.cause() + (cause.subjects().isEmpty() ? "" : " of " + String.join(", ", cause.subjects()))
                 + (cause.guessed() ? " (a guess, " : " (")
-                + cause.likelihood().word().replace('_', ' ') + "); next: " + cause.next();
+                + cause.likelihood().word().replace('_', ' ') + "); next: "
+                + Situation.leading(Situation.of(incident), incident.conditions())
+                        .next();
     }
 
     private static String text(Verdict verdict) {

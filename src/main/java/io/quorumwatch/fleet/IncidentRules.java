@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
@@ -182,7 +183,18 @@ final class IncidentRules {
                 content.durations(),
                 content.facts(),
                 null,
-                SharedOutage.openIn(content) != null ? content.outage() : other.outage());
+                SharedOutage.openIn(content) != null ? content.outage() : other.outage(),
+                situationsOfBoth(content, other, added));
+    }
+
+    /** Each agent's rows keep their order. An older agent has none, and then the causes stand in for all. */
+    private static List<Situation> situationsOfBoth(Incident content, Incident other, List<IncidentCondition> added) {
+        if (content.situations().isEmpty() || other.situations().isEmpty()) {
+            return List.of();
+        }
+        return Stream.concat(content.situations().stream(), Situation.explaining(other, added).stream())
+                .distinct()
+                .toList();
     }
 
     private static boolean exceeds(Incident one, Incident other) {
@@ -228,6 +240,9 @@ final class IncidentRules {
                 incident.causes().stream()
                         .map(each -> List.of(
                                 each.cause(), each.likelihood(), each.subjects(), each.recovered(), each.next()))
+                        .toList(),
+                incident.situations().stream()
+                        .map(each -> List.of(each.row(), each.subjects(), each.next()))
                         .toList());
     }
 
@@ -247,7 +262,8 @@ final class IncidentRules {
                 content.durations(),
                 content.facts(),
                 null,
-                content.outage());
+                content.outage(),
+                content.situations());
     }
 
     /** Times identify changes, so they must survive JSON and increase even if the agents' clocks differ. */

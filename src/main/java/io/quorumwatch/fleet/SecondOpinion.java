@@ -3,6 +3,7 @@ package io.quorumwatch.fleet;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.time.Instants;
@@ -151,15 +152,16 @@ final class SecondOpinion {
             return null;
         }
         return new Incident(
-                incident.watched(),
-                incident.id(),
-                incident.state(),
-                incident.at(),
-                incident.openedAt(),
-                null,
-                kept.get(0).severity(),
-                kept,
-                kept.stream().map(incident::causeOf).distinct().toList());
+                        incident.watched(),
+                        incident.id(),
+                        incident.state(),
+                        incident.at(),
+                        incident.openedAt(),
+                        null,
+                        kept.get(0).severity(),
+                        kept,
+                        kept.stream().map(incident::causeOf).distinct().toList())
+                .withSituations(Situation.explaining(incident, kept));
     }
 
     /** A suppressed universe incident cannot page in place of the condition. */

@@ -4,9 +4,13 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
+import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Link;
@@ -46,12 +50,14 @@ final class IncidentFacts {
     private static final Set<RequestFailure.Kind> NO_RESPONSE = EnumSet.of(
             RequestFailure.Kind.TIMEOUT, RequestFailure.Kind.CONNECT_TIMEOUT, RequestFailure.Kind.UNREACHABLE);
 
+    private final CaseFile file;
     private final ClusterState state;
     private final Picture picture;
     private final Instant now;
 
-    IncidentFacts(ClusterState state, Instant now) {
-        this.state = state;
+    IncidentFacts(CaseFile file, Instant now) {
+        this.file = file;
+        state = file.state();
         this.now = now;
         picture = state.picture(now);
     }
@@ -66,6 +72,7 @@ final class IncidentFacts {
         return Stream.of(
                         present(impact, agentOverloaded).stream().map(fact -> continued(fact, earlier)),
                         outage(impact, earlier).stream(),
+                        addresses(firstSymptomAt.minus(JUST_BEFORE)),
                         changes(firstSymptomAt, earlier).stream())
                 .flatMap(facts -> facts)
                 .toList();
@@ -119,11 +126,31 @@ final class IncidentFacts {
     }
 
     private List<IncidentFact> changes(Instant firstSymptomAt, List<IncidentFact> earlier) {
-        Stream<IncidentFact> seen =
-                picture.changesSince(firstSymptomAt.minus(JUST_BEFORE)).stream().flatMap(IncidentFacts::ofChange);
+        Stream<IncidentFact> seen = Stream.concat(
+                picture.changesSince(firstSymptomAt.minus(JUST_BEFORE)).stream().flatMap(IncidentFacts::ofChange),
+                losses());
         return limited(Stream.concat(earlier.stream().filter(fact -> fact.kind().isChange()), seen)
                 .distinct()
                 .sorted(Comparator.comparing(fact -> Objects.requireNonNullElse(fact.since(), Instant.MIN))));
+    }
+
+    private Stream<IncidentFact> addresses(Instant since) {
+        return file.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.addressChangedSince(since))
+                        .map(address -> new IncidentFact(
+                                Kind.ADDRESS_CHANGED, List.of(member.name()), List.of(), null, address)))
+                .limit(MAX_PER_KIND);
+    }
+
+    private Stream<IncidentFact> losses() {
+        return file.verdicts().firing(now).stream()
+                .filter(verdict -> Condition.isLossOfData(verdict.condition()))
+                .map(verdict -> new IncidentFact(
+                        Kind.DATA_LOST,
+                        Stream.ofNullable(verdict.subject()).toList(),
+                        List.of(),
+                        null,
+                        verdict.condition()));
     }
 
     private static Stream<IncidentFact> ofChange(Change change) {
@@ -197,7 +224,22 @@ final class IncidentFacts {
         if (error != null) {
             facts.add(new IncidentFact(Kind.ERROR, name, List.of(), null, error));
         }
+        String fatal = member.responds() ? null : fatalErrorOf(file.member(member.member()));
+        if (fatal != null) {
+            facts.add(new IncidentFact(Kind.FATAL_ERROR, name, List.of(), null, fatal));
+        }
         return facts;
+    }
+
+    /** An error from before its last response did not end the process. */
+    private static @Nullable String fatalErrorOf(@Nullable MemberCase member) {
+        LogEvent event = member == null ? null : member.events().lastEvent(LogEvent.FATAL_ERROR);
+        MemberReading lastResponse = member == null ? null : member.page();
+        return event == null
+                        || (lastResponse != null
+                                && event.at().isBefore(lastResponse.askedAt().minusSeconds(1)))
+                ? null
+                : event.line();
     }
 
     private static IncidentFact ofFailedScrape(Presence member, RequestFailure failure) {

@@ -11,6 +11,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
@@ -23,8 +24,8 @@ import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.health.history.RecordView;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.WatchedDcs;
+import io.quorumwatch.incident.IncidentAdvisor.Advice;
 import io.quorumwatch.incident.StandingChores.Action;
-import io.quorumwatch.incident.diagnosis.CauseTracker;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.summary.IncidentSummary;
@@ -69,7 +70,7 @@ public final class IncidentLifecycle {
     private final StandingChores chores = new StandingChores();
     private final OutageTracker outage = new OutageTracker();
     private final AgentDelay delay = new AgentDelay();
-    private CauseTracker causeTracker;
+    private IncidentAdvisor advisor;
     private IncidentTimer timer = new IncidentTimer();
     private Readiness readiness = Readiness.UNKNOWN;
     private DcsHealth dcs = DcsHealth.UNKNOWN;
@@ -96,7 +97,7 @@ public final class IncidentLifecycle {
         this.barrier = barrier;
         file = new CaseFile(plan);
         conditions = new IncidentConditions(file);
-        causeTracker = new CauseTracker(file, barrier);
+        advisor = new IncidentAdvisor(file, barrier);
     }
 
     /** Continues after a restart, a rename or a handover. An open incident stays open until its recovery is seen. */
@@ -115,8 +116,8 @@ public final class IncidentLifecycle {
             conditions.restore(incident, now);
             outage.restore(incident);
             timer.restore(incident, memory.at(), now);
-            open = incident.withCauses(
-                    barrier.call(CAUSE_FINDING, () -> causeTracker.resume(incident, now), this::undiagnosed));
+            Advice advice = barrier.call(CAUSE_FINDING, () -> advisor.resume(incident, now), this::noAdvice);
+            open = incident.withCauses(advice.causes()).withSituations(advice.situations());
         }
     }
 
@@ -228,7 +229,7 @@ public final class IncidentLifecycle {
                         && (evidenceChanged
                                 || isUrgent()
                                 || !fresh
-                                || causeTracker.isConfirming()
+                                || advisor.causes().isConfirming()
                                 || conditions.awaitsRecovery()
                                 || file.verdicts().anyHandedOver()));
     }
@@ -301,12 +302,12 @@ public final class IncidentLifecycle {
         if (action == Action.RESOLVE && before != null) {
             withheld = true;
             List<RankedCause> concluded =
-                    barrier.call(CAUSE_FINDING, () -> causeTracker.conclude(now), this::undiagnosed);
+                    barrier.call(CAUSE_FINDING, () -> advisor.causes().conclude(now), this::undiagnosed);
             return resolve(before, StandingChores.ofFault(concluded), Resolution.RECOVERED, now);
         }
         if (action == Action.RESET_HISTORY) {
             timer = new IncidentTimer();
-            causeTracker = new CauseTracker(file, barrier);
+            advisor = new IncidentAdvisor(file, barrier);
         }
         Severity severity = conditions.severity();
         if (severity == null) {
@@ -316,13 +317,11 @@ public final class IncidentLifecycle {
             if (readiness.ready() && !expectsConditions(before, now)) {
                 timer.update(file.state(), List.of(), now);
                 List<RankedCause> concluded =
-                        barrier.call(CAUSE_FINDING, () -> causeTracker.conclude(now), this::undiagnosed);
+                        barrier.call(CAUSE_FINDING, () -> advisor.causes().conclude(now), this::undiagnosed);
                 return resolve(before, concluded, Resolution.RECOVERED, now);
             }
             severity = before.severity();
         }
-        Advice advice = barrier.call(CAUSE_FINDING, () -> advise(active, now), () -> new Advice(undiagnosed(), false));
-        List<RankedCause> causes = advice.causes();
         Impact impact = before == null || ImpactRule.isObservable(file.state(), now)
                 ? barrier.call(
                         "impact assessment",
@@ -330,6 +329,14 @@ public final class IncidentLifecycle {
                         () -> new Impact(Impact.Service.UNKNOWN, Map.of()))
                 : before.impact();
         timer.update(file.state(), chores.timed(active), now);
+        List<IncidentCondition> published = conditions.published();
+        List<IncidentFact> facts = facts(action == Action.RESET_HISTORY ? null : before, impact, now);
+        List<Verdict> fired = active.stream().map(conditions::asFired).toList();
+        Advice advice = barrier.call(
+                CAUSE_FINDING,
+                () -> advisor.advise(fired, published, impact, facts, readiness.reasons(), dcs, now),
+                this::noAdvice);
+        List<RankedCause> causes = advice.causes();
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),
@@ -338,15 +345,16 @@ public final class IncidentLifecycle {
                 before == null ? now : before.openedAt(),
                 null,
                 severity,
-                conditions.published(),
+                published,
                 // Keeping the old list when nothing changed spares the garbage collector.
                 before != null && before.causes().equals(causes) ? before.causes() : causes,
                 null,
                 impact,
                 timer.durations(),
-                facts(action == Action.RESET_HISTORY ? null : before, impact, now),
+                facts,
                 null,
-                outage.since(before == null ? now : before.openedAt()));
+                outage.since(before == null ? now : before.openedAt()),
+                advice.situations());
         boolean changed = before != null && (differs(before, current) || advice.changed());
         open = summarized(changed ? current.in(IncidentState.CHANGED) : current);
         return before == null || changed ? open : null;
@@ -354,16 +362,13 @@ public final class IncidentLifecycle {
 
     private boolean expectsConditions(Incident incident, Instant now) {
         return barrier.call(
-                CAUSE_FINDING, () -> new ImminentConditions(file, causeTracker).expected(incident, now), () -> false);
+                CAUSE_FINDING,
+                () -> new ImminentConditions(file, advisor.causes()).expected(incident, now),
+                () -> false);
     }
 
-    /** The causes with their steps, and whether the choice of a step has changed. */
-    private record Advice(List<RankedCause> causes, boolean changed) {}
-
-    private Advice advise(List<Verdict> active, Instant now) {
-        List<RankedCause> causes =
-                causeTracker.causes(active.stream().map(conditions::asFired).toList(), readiness.reasons(), dcs, now);
-        return new Advice(causes, causeTracker.adviceChanged());
+    private Advice noAdvice() {
+        return new Advice(List.of(), undiagnosed(), false);
     }
 
     /** Replaces the causes when finding them fails. Earlier ones are not kept, because their steps may no longer be safe. */
@@ -397,8 +402,7 @@ public final class IncidentLifecycle {
         List<IncidentFact> earlier = before == null ? List.of() : before.facts();
         return barrier.call(
                 "fact selection",
-                () -> new IncidentFacts(file.state(), now)
-                        .select(impact, agentOverloaded, timer.startedAt(now), earlier),
+                () -> new IncidentFacts(file, now).select(impact, agentOverloaded, timer.startedAt(now), earlier),
                 List::of);
     }
 
@@ -436,7 +440,7 @@ public final class IncidentLifecycle {
         open = null;
         conditions.reset();
         timer = IncidentTimer.after(now);
-        causeTracker = new CauseTracker(file, barrier);
+        advisor = new IncidentAdvisor(file, barrier);
         return summarized(last.resolvedAs(resolution, now));
     }
 
@@ -450,7 +454,14 @@ public final class IncidentLifecycle {
                 || !Objects.equals(before.impact(), after.impact())
                 || !Objects.equals(before.outage(), after.outage())
                 || !IncidentFact.essentials(before.facts()).equals(IncidentFact.essentials(after.facts()))
+                || !rows(before).equals(rows(after))
                 || !ranking(before).equals(ranking(after));
+    }
+
+    private static List<Situation> rows(Incident incident) {
+        return incident.situations().stream()
+                .map(each -> each.withStep("", null, each.disruptive()))
+                .toList();
     }
 
     private static List<List<Object>> ranking(Incident incident) {

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Situation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -190,7 +191,8 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context, 
                 incident.durations(),
                 incident.facts(),
                 null,
-                incident.outage());
+                incident.outage(),
+                Situation.explaining(incident, conditions));
     }
 
     private static IncidentCondition atMost(Severity limit, IncidentCondition condition) {

@@ -134,7 +134,7 @@ final class AlertText {
     private static SortedMap<String, String> annotations(Alert alert, ClusterContext context, IncidentSummary summary) {
         Incident content = alert.content();
         IncidentCondition first = first(alert);
-        RankedCause cause = summary.cause();
+        RankedCause cause = CauseStatements.notified(content).get(0);
         SortedMap<String, String> annotations = new TreeMap<>(context.links(content, first));
         annotations.put("summary", summary.text());
         annotations.put("symptoms", summary.otherSymptoms());

@@ -7,7 +7,9 @@ import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
 import java.util.function.Function;
@@ -36,6 +38,11 @@ record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
 
     boolean meansOutage(IncidentCondition condition) {
         return plan == null || plan.availability(condition.condition()) != Availability.AFFECTED;
+    }
+
+    boolean mayFollowFromStop(IncidentCondition condition) {
+        CauseSpec stopped = plan == null ? null : Runbook.of(plan.catalogue()).cause(Cause.MEMBER_STOPPED);
+        return stopped != null && stopped.explains().contains(condition.condition());
     }
 
     /** Whether the step could have been rendered from a remedy that can lose data. */

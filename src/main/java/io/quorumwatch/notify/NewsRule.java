@@ -32,8 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <tr><td>{@link #STABILITY}<td>Lost sight of an outage, a fault that has ended, a recent failure or action that returns
  * </table>
  *
- * <p>A new guess, or a symptom that comes or goes, is no news. For a person, neither is another diagnosis or inspection, unless it comes so
- * {@linkplain #LATER_FAULT late} that it is another fault.
+ * <p>A new guess, or a symptom that comes or goes, is no news. A person gets only what changes their work: a higher severity, an outage, a
+ * further failed member, a risk to data, a new action, a withdrawn disruptive step, and the end of an outage, a page or the incident.
+ * Another situation counts only if it comes so {@linkplain #LATER_FAULT late} that it is another fault.
  *
  * @param everyChange whether the receiver gets every change at once, because it groups and delays them by itself
  * @param forPeople whether the receiver shows only the short message
@@ -56,8 +57,7 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
     /** A fault's symptoms have fired by then. A standing warning must not hide what begins later. */
     static final Duration LATER_FAULT = Duration.ofMinutes(10);
 
-    /** What 0.6.0 stated for a person's step, in place of its actions. */
-    private static final String RELEASED_ADVICE = "ADVICE:";
+    private static final String TYPED = Statement.TYPED.key("");
 
     private static final String CHANGED = Statement.CHANGED.key("");
 
@@ -75,13 +75,14 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
             known = News.NONE
                     .with(madeBy(previous.content(), previous.content(), Set.of(), context))
                     .sent();
-        } else if (previous != null && known.latest().stream().anyMatch(key -> key.startsWith(RELEASED_ADVICE))) {
+        } else if (previous != null && known.hasStatements() && !known.latest().contains(TYPED)) {
             known = withActions(known, madeBy(previous.content(), previous.content(), Set.of(), context));
         }
         Set<String> keys = madeBy(content, incident, known.latest(), context);
         if (!absenceGrace.isZero()) {
-            keys.addAll(new RoutineWork(content, incident, context.absences()).statements(keys));
+            keys.addAll(new RoutineWork(content, incident, context).statements(keys));
         }
+        known = forPeople ? withoutFinished(known, keys, content) : known;
         // An agent that is short of CPU loses sight of an outage again and again, which says nothing about the cluster.
         boolean blinded = known.lastSaid(Statement.OUTAGE)
                 && content.facts().stream().anyMatch(fact -> fact.kind() == IncidentFact.Kind.AGENT_OVERLOADED);
@@ -91,17 +92,38 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
     }
 
     private Set<String> madeBy(Incident content, Incident incident, Set<String> known, ClusterContext context) {
-        Set<String> made = Statement.madeBy(content, incident, context.conditions());
-        return new HashSet<>(
-                forPeople
-                        ? context.conditions()
-                                .summarize(content, summary -> StepStatements.of(summary, made, known), () -> made)
-                        : made);
+        ConditionLookup lookup = context.conditions();
+        Set<String> made = new HashSet<>(Statement.madeBy(content, incident, lookup));
+        made.add(TYPED);
+        made.addAll(lookup.summarize(
+                content,
+                summary -> forPeople
+                        ? SituationStatements.of(summary, known, lookup)
+                        : CauseStatements.of(content, lookup),
+                Set::of));
+        return made;
+    }
+
+    /** A person gets no message when a member returns, or for a restart that they have carried out. Both are forgotten, so that the next is news. */
+    private static News withoutFinished(News known, Set<String> current, Incident content) {
+        Set<String> failing = content.conditions().stream()
+                .filter(IncidentCondition::firing)
+                .flatMap(each -> Stream.ofNullable(each.subject()))
+                .map(Statement.MEMBER::key)
+                .collect(Collectors.toSet());
+        Set<String> latest = new HashSet<>(known.latest());
+        latest.removeIf(
+                key -> Statement.kindOf(key) == Statement.MEMBER && !current.contains(key) && !failing.contains(key));
+        SituationStatements.carriedOut(content)
+                .filter(key -> !current.contains(key))
+                .forEach(latest::remove);
+        return new News(known.current(), latest, known.earlier());
     }
 
     /** Takes the step and the risks to data of a stored alert as sent, so that an upgrade repeats no message. */
     private static News withActions(News stored, Set<String> made) {
-        Predicate<String> added = key -> StepStatements.isOfStep(key) || Statement.kindOf(key) == Statement.DATA;
+        Predicate<String> added = key ->
+                SituationStatements.isOfStep(key) || Statement.kindOf(key) == Statement.DATA || key.equals(TYPED);
         Set<String> latest = Stream.concat(
                         stored.latest().stream().filter(key -> Statement.kindOf(key) != null && !added.test(key)),
                         made.stream().filter(added))
@@ -146,8 +168,9 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
             if (kind != null && !(knowsFault && Statement.OF_DIAGNOSIS.contains(kind))) {
                 waits.compute(
                         key,
-                        (same, none) ->
-                                news.current().contains(key) ? afterBeginning(kind, key, alert) : afterEnd(kind, news));
+                        (same, none) -> news.current().contains(key)
+                                ? afterBeginning(kind, key, alert)
+                                : afterEnd(kind, key, news));
             }
         }
         return waits;
@@ -169,10 +192,10 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
                 if (!pages) {
                     yield Outages.isAboutToPage(alert.content()) ? OUTAGE_PAGE_WITHIN : GATHERING;
                 }
-                // A person who was told "may not be serving" is waiting for the answer.
+                // A person who has read "may not be serving" is waiting for the answer.
                 yield news.lastSaid(forPeople ? Statement.OUTAGE : Statement.NOT_PROVEN) ? GATHERING : Duration.ZERO;
             }
-            case NOT_PROVEN -> CONFIRMATION;
+            case NOT_PROVEN -> forPeople && !first ? null : CONFIRMATION;
             case LINGERING -> absenceGrace;
             case CAUSE -> {
                 if (returns) {
@@ -186,9 +209,12 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
                 if (first || returns) {
                     yield first ? null : STABILITY;
                 }
+                if (SituationStatements.followsFromRestart(key, news.earlier())) {
+                    yield STABILITY;
+                }
                 yield pages && !news.lastSaid(Statement.ACTION) ? Duration.ZERO : GATHERING;
             }
-            case DISRUPTIVE_STEP, FIRST_STEP, ROUTINE -> null;
+            case DISRUPTIVE_STEP, FIRST_STEP, ROUTINE, TYPED -> null;
         };
     }
 
@@ -202,13 +228,15 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
         return present ? GATHERING : GATHERING.plus(CONFIRMATION);
     }
 
-    private static @Nullable Duration afterEnd(Statement kind, News news) {
+    private @Nullable Duration afterEnd(Statement kind, String key, News news) {
         return switch (kind) {
             case DISRUPTIVE_STEP -> Duration.ZERO;
-            case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? STABILITY : CONFIRMATION;
-            case SEVERITY, PAGE, NOT_PROVEN -> CONFIRMATION;
-            case CAUSE, MEMBER, UNEXPLAINED -> STABILITY;
-            case CHANGED, ABSENT_AGAIN, LINGERING, FIRST_STEP, ACTION, DATA, ROUTINE -> null;
+            case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? (forPeople ? null : STABILITY) : CONFIRMATION;
+            case SEVERITY ->
+                forPeople && key.equals(Statement.SEVERITY.key(Severity.CRITICAL.word())) ? null : CONFIRMATION;
+            case PAGE, NOT_PROVEN -> CONFIRMATION;
+            case CAUSE, MEMBER, UNEXPLAINED -> forPeople ? null : STABILITY;
+            case CHANGED, ABSENT_AGAIN, LINGERING, FIRST_STEP, ACTION, DATA, ROUTINE, TYPED -> null;
         };
     }
 

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.Serving;
@@ -20,9 +20,12 @@ import java.util.stream.Stream;
  */
 final class RoutineWork {
 
+    /** Vault without auto-unseal starts like this. */
+    private static final String SEALED = "node-sealed";
+
     /** Causes that say no more than that a member is away. Any other proven cause, such as a failed image pull, needs a person. */
     private static final Set<String> ABSENCES =
-            Set.of(Cause.MEMBER_STOPPED, Cause.MEMBER_FROZEN, Cause.MEMBER_RESTARTED, Cause.PLANNED_WORK);
+            Set.of(Cause.MEMBER_STOPPED, Cause.MEMBER_FROZEN, Cause.MEMBER_RESTARTED, Cause.PLANNED_WORK, SEALED);
 
     private static final Set<String> CONSEQUENCES = Stream.of(
                     Condition.MEMBER_DOWN,
@@ -35,6 +38,7 @@ final class RoutineWork {
 
     private final Incident content;
     private final RecentAbsences.Notable notable;
+    private final ConditionLookup lookup;
 
     /** A rollout takes one member at a time. */
     private final boolean severalDown;
@@ -50,9 +54,10 @@ final class RoutineWork {
      *
      * @param content the part of the incident that the alert reports
      */
-    RoutineWork(Incident content, Incident incident, RecentAbsences.Notable notable) {
+    RoutineWork(Incident content, Incident incident, ClusterContext context) {
         this.content = content;
-        this.notable = notable;
+        notable = context.absences();
+        lookup = context.conditions();
         severalDown = incident.conditions().stream()
                         .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key())
                                 && each.firing()
@@ -69,6 +74,12 @@ final class RoutineWork {
         incident.conditions().stream()
                 .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key()) && each.subject() != null)
                 .forEach(each -> affected.add(each.subject()));
+        content.facts().stream()
+                .filter(fact -> fact.kind() == IncidentFact.Kind.RESTARTED)
+                .flatMap(fact -> fact.members().stream())
+                .filter(member -> incident.conditions().stream()
+                        .anyMatch(each -> each.condition().equals(SEALED) && member.equals(each.subject())))
+                .forEach(affected::add);
         for (IncidentCondition each : incident.conditions()) {
             String member = each.subject();
             if (member != null && affected.contains(member) && each.heldBackBy() == null) {
@@ -131,11 +142,13 @@ final class RoutineWork {
         String member = condition.subject();
         boolean listed = countsPatching(condition)
                 || CONSEQUENCES.contains(condition.condition())
-                || causesOf(condition).anyMatch(cause -> cause.cause().equals(Cause.MEMBER_STOPPED));
+                || condition.condition().equals(SEALED)
+                || (lookup.mayFollowFromStop(condition)
+                        && situationsOf(condition).allMatch(each -> isOnlyAbsence(each, condition)));
         if (!listed
                 || severalDown
                 || condition.severity().pages()
-                || causesOf(condition).anyMatch(cause -> needsPerson(cause, condition))) {
+                || situationsOf(condition).anyMatch(each -> needsPerson(each, condition))) {
             return false;
         }
         // A symptom of the whole cluster returns with each member of a rollout, so its flapping means nothing.
@@ -159,15 +172,20 @@ final class RoutineWork {
                         <= 2;
     }
 
-    private static boolean needsPerson(RankedCause cause, IncidentCondition condition) {
-        return cause.proven()
-                && !cause.recovered()
-                && !ABSENCES.contains(cause.cause())
-                && !cause.cause().equals(condition.condition());
+    /** A symptom can outlast the absence that led to it, and is then a situation of its own. */
+    private static boolean isOnlyAbsence(Situation situation, IncidentCondition condition) {
+        return ABSENCES.contains(situation.cause())
+                || situation.cause().equals(Cause.UNKNOWN)
+                || situation.cause().equals(condition.condition());
     }
 
-    private Stream<RankedCause> causesOf(IncidentCondition condition) {
-        return content.causes().stream()
-                .filter(cause -> !cause.alternative() && cause.explains().contains(condition.condition()));
+    private static boolean needsPerson(Situation situation, IncidentCondition condition) {
+        return situation.proven()
+                && !ABSENCES.contains(situation.cause())
+                && !situation.cause().equals(condition.condition());
+    }
+
+    private Stream<Situation> situationsOf(IncidentCondition condition) {
+        return Situation.of(content).stream().filter(each -> each.explains(condition));
     }
 }

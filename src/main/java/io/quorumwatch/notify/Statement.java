@@ -1,23 +1,16 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.health.restart.RestartObstacle;
-import io.quorumwatch.incident.diagnosis.Cause;
-import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.state.Serving;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +45,8 @@ enum Statement {
     LINGERING,
     /** The statement with this key could be due to routine work. */
     ROUTINE,
+    /** The statements about steps follow from their actions. Those that 0.6.0 stored follow from their wording. */
+    TYPED,
     /** The alert must be sent again although it states the same, as after a rename. */
     CHANGED;
 
@@ -60,9 +55,6 @@ enum Statement {
 
     /** The kinds that only explain a fault, and so change nothing in the work of a person who knows of it. */
     static final Set<Statement> OF_DIAGNOSIS = Set.of(CAUSE, UNEXPLAINED, LINGERING, ABSENT_AGAIN);
-
-    /** The figures in a step vary while the step stays the same. */
-    private static final Pattern FIGURE = Pattern.compile("(?<= )\\d[\\d.]*");
 
     /** Returns the key under which this statement about the subject is compared and stored. */
     String key(String subject) {
@@ -75,7 +67,7 @@ enum Statement {
     }
 
     /**
-     * Returns the keys of all that an alert states.
+     * Returns the keys of what an alert states about severity, service and members.
      *
      * @param content the part of the incident that the alert reports
      */
@@ -98,26 +90,6 @@ enum Statement {
                 keys.add(MEMBER.key(member));
             }
         }
-        keys.addAll(lookup.summarize(content, summary -> aboutCauses(summary, lookup), Set::of));
-        return keys;
-    }
-
-    private static String fingerprint(String step) {
-        return Signature.fingerprint(FIGURE.matcher(step).replaceAll(""));
-    }
-
-    private static Set<String> aboutCauses(IncidentSummary summary, ConditionLookup lookup) {
-        Set<String> keys = new TreeSet<>();
-        Incident content = summary.incident();
-        for (IncidentCondition each : content.conditions()) {
-            if (each.unplanned() && !each.recovering() && !content.causeOf(each).proven()) {
-                keys.add(UNEXPLAINED.key(each.condition()));
-            }
-        }
-
-        for (RankedCause cause : summary.causes().isEmpty() ? List.of(summary.cause()) : summary.causes()) {
-            addCause(cause, lookup, keys);
-        }
         return keys;
     }
 
@@ -131,26 +103,5 @@ enum Statement {
         String reason = impact.members().get(member);
         return reason != null
                 && (impact.service() == Impact.Service.SERVING || reason.equals(Serving.Reason.DOWN.word()));
-    }
-
-    private static void addCause(RankedCause cause, ConditionLookup lookup, Set<String> keys) {
-        // An older agent of the fleet has no headlines, and does not mark its steps.
-        boolean unmarked = cause.headline() == null && !cause.cause().equals(RankedCause.UNKNOWN);
-        if (cause.disruptive() || (unmarked && lookup.mayBeDestructive(cause.next()))) {
-            String step = RestartObstacle.removeFrom(cause.next());
-            String fingerprint = fingerprint(step);
-            keys.add(DISRUPTIVE_STEP.key(fingerprint));
-            FirstStep first = cause.firstStep();
-            // Only the text shows the refusal of an older agent's step, or of one that declares no restart.
-            boolean refused =
-                    (first == null || cause.restarts().isEmpty()) ? !step.equals(cause.next()) : first.refused();
-            if (!refused) {
-                keys.add(DISRUPTIVE_STEP.key(fingerprint + " is not refused"));
-            }
-        }
-        if (cause.proven() && !cause.recovered() && !cause.cause().equals(Cause.PLANNED_WORK)) {
-            keys.add(CAUSE.key(cause.cause()));
-            cause.subjects().forEach(subject -> keys.add(MEMBER.key(subject)));
-        }
     }
 }

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -29,12 +30,8 @@ final class IncidentJson {
         json.put("summary", summary.text());
         Message message = message(incident, plan);
         json.put("message", JsonObject.of("title", message.title(), "facts", message.facts(), "step", message.step()));
-        RankedCause urgent = new MessageComposer(summary).urgentCause();
-        JsonObject step = json.getJsonArray("causes")
-                .getJsonObject(incident.causes().indexOf(urgent))
-                .getJsonObject("first_step");
-        if (step != null && !incident.resolved()) {
-            json.put("step", step.copy().put("cause", urgent.cause()));
+        if (!incident.resolved()) {
+            putLeading(json, incident, summary.leading());
         }
         Impact impact = incident.impact();
         if (impact != null) {
@@ -55,6 +52,27 @@ final class IncidentJson {
             }
         }
         return json;
+    }
+
+    /** A client may look up {@code step.cause} among the causes, so it names one of them. */
+    private static void putLeading(JsonObject json, Incident incident, Situation leading) {
+        JsonObject row = new JsonObject(JsonForm.of(incident.withSituations(List.of(leading))))
+                .getJsonArray("situations")
+                .getJsonObject(0);
+        json.put("situation", row);
+        JsonObject step = row.getJsonObject("first_step");
+        if (step != null) {
+            boolean ranked =
+                    incident.causes().stream().anyMatch(each -> each.cause().equals(leading.cause()));
+            json.put(
+                    "step",
+                    step.copy()
+                            .put(
+                                    "cause",
+                                    ranked
+                                            ? leading.cause()
+                                            : incident.firstCause().cause()));
+        }
     }
 
     /** The field {@code acknowledgement}, while one covers the incident. */

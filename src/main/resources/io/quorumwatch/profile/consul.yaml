@@ -135,8 +135,10 @@ rules:
     explains: [member-booting, member-not-serving, bond-missing, quorum-margin, quorum-lost, leader-absent]
     summary: "{member} runs as a client agent, and cannot vote"
     description: Its configuration lacks `server = true`.
+    brief: Check why the configuration of {member} on {host} lacks `server = true`. Keep its data.
     remedy: Set `server = true` in the configuration of {member} on {host}, and keep its data. It takes effect at the next start.
-    action: {repair: configuration}
+    action: {inspect: configuration}
+    then: {repair: configuration}
   gossip-failing:
     value: gossip-isolated
     above: 0
@@ -188,3 +190,12 @@ rules:
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
     action: {inspect: [cpu, disk]}
+
+fatal-errors:
+  - refusing to rejoin cluster
+  - uuid string is wrong length
+  - Failed to setup node ID
+  - failed to load any existing snapshots
+  - no space left on device
+  - address already in use
+  - read-only file system

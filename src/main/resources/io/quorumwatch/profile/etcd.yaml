@@ -292,3 +292,16 @@ rules:
     worsened-by-restart: none
     summary: "{member} is busy with slow requests"
     description: "More than {threshold} requests a second take over 100 ms, although the disk is fast."
+
+fatal-errors:
+  - has already been bootstrapped
+  - permanently removed from the cluster
+  - Was the raft log corrupted, truncated, or lost?
+  - crc mismatch
+  - cluster ID mismatch
+  - member count is unequal
+  - failed to recover v3 backend from snapshot
+  - cannot access data directory
+  - no space left on device
+  - address already in use
+  - read-only file system

@@ -77,8 +77,10 @@ remedies:
       If you have audited them another way, set parameters.acknowledged-until to the current Unix time.
     action: {repair: agent}
   transactions-missing:
+    brief: Check whether {member} has its transaction index enabled.
     step: "Enable the transaction index on {member}, or use a node that serves eth_getTransactionByHash."
-    action: {repair: configuration}
+    action: {inspect: configuration}
+    then: {repair: configuration}
   chain-stalled:
     step: "Compare the latest block of {member} with an independent node. If both have stopped, check the sequencer; otherwise check this node's sync."
     action: {inspect: [status, upstream]}
@@ -105,8 +107,10 @@ remedies:
     step: "Check that L1 is finalizing, and that the rollup node of {member} can reach its L1 endpoints."
     action: {inspect: [upstream, network]}
   rpc-rate-limited:
+    brief: Check the provider's quota for {member}.
     step: "Raise the provider's quota for {member}, use your own node, or increase poll-every."
-    action: {repair: configuration}
+    action: {inspect: configuration}
+    then: {repair: configuration}
   checkpoint-failing:
     step: "Find the checkpoint_write_failed or checkpoint_unreadable event in the agent's log, and check the space and permissions of agent.journal-directory."
     action: {inspect: agent}

@@ -240,3 +240,9 @@ rules:
     for: 10s
     summary: "The checkpoint for {member} cannot be read or written"
     description: "Monitoring continues, but scan progress and open messages may not survive a restart of the agent."
+
+fatal-errors:
+  - datadir already used by another process
+  - no space left on device
+  - address already in use
+  - read-only file system

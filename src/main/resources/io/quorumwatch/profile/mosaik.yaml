@@ -228,3 +228,7 @@ logs:
 
   # A worker that panics leaves the process alive; the line is not in the log's own format.
   panic: [{contains: "panicked at"}]
+
+fatal-errors:
+  - No space left on device
+  - Address already in use

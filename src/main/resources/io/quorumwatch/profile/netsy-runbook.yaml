@@ -20,6 +20,7 @@ causes:
     explains: [object-storage-failing, replica-data-gap, lead-change-stuck, member-degraded, member-not-serving, member-lagging,
                no-serving-member, quorum-margin, connectivity, leadership, progress]
     log-events: [write-failed, replication-failed]
+    before: member-stopped
     remedy:
       - if: [member.lead-change-stuck]
         brief: &disk-full-brief >-
@@ -155,7 +156,7 @@ causes:
         step: Only the Elector is degraded. It does not recover by itself, so {restart}.
         action: {restart: member}
       - if: [detail.only_the_elector]
-        brief: Pause writes when an outage is acceptable, then {restart}. It is the Elector, so this can take the Primary down.
+        brief: Pause writes when an outage is acceptable, then {restart}.
         step: >-
           Only the Elector is degraded. It does not recover by itself, but restarting it can take the Primary down. When a write outage is
           acceptable, pause writes and {restart}. Then check for degraded nodes again.
@@ -221,6 +222,7 @@ causes:
   replica-data-gap:
     summary: A Replica missed the records that were written while it was disconnected.
     when: [replica-data-gap]
+    before: member-stopped
     remedy:
       brief: Route clients away from {member}, then reload its records with the full procedure. A restart under writes can leave a new gap.
       step: >-

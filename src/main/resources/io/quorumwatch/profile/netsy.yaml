@@ -640,10 +640,15 @@ restart-advice:
         each node. This ends with a Primary's next snapshot.
     - signal: elector
       only-with-leader: true
+      # Nothing but a restart repairs these.
+      unless: [node-self-degraded, replica-data-gap]
       message: >-
         {member} is the Elector. Restarting it also takes the Primary down and can leave the Replicas degraded. This lasts until another
         node is the Elector, so plan for a write outage.
   warn:
+    - signal: elector
+      outage: true
+      message: "{member} is the Elector, so writes can stop until a new Primary is elected."
     - signal: storage-gap
       message: Back up the data directory of {member} first, because object storage lacks some of its records.
     - signal: leads
@@ -740,3 +745,9 @@ logs:
   flush: [{message: chunk_buffer_flush_started}, {message: chunk_buffer_flush_completed}]
   compaction: [{message: compaction_started}, {message: compaction_completed}]
   compaction-rejected: [{message: compaction_notice_failed}]
+
+fatal-errors:
+  - database disk image is malformed
+  - no space left on device
+  - address already in use
+  - read-only file system

@@ -169,10 +169,12 @@ rules:
     worsened-by-restart: none
     summary: the evaluation broker is paused
     description: Nomad accepts jobs, but places no allocation and replaces none that fails.
+    brief: Find out who paused the evaluation broker, and whether that is still needed. The full procedure resumes it.
     remedy: >-
       Find out whether the pause is still needed, then run `nomad operator scheduler set-config -pause-eval-broker=false`. The setting is
       stored in Raft, so it outlasts a change of leader.
-    action: {run: resume-broker}
+    action: {inspect: configuration}
+    then: {run: resume-broker}
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
   jobs-rejected:
     concern: leader
@@ -184,10 +186,12 @@ rules:
     worsened-by-restart: none
     summary: job registration is disabled
     description: Nomad rejects every request to register, dispatch or scale a job, unless it has a management token.
+    brief: Find out who disabled job registration, and whether that is still needed. The full procedure enables it.
     remedy: >-
       Find out whether the restriction is still needed, then run `nomad operator scheduler set-config -reject-job-registration=false`. The
       setting is stored in Raft, so it outlasts a change of leader.
-    action: {run: accept-jobs}
+    action: {inspect: configuration}
+    then: {run: accept-jobs}
     blind-spot: Give the agent's token the policy `operator { policy = "read" }`.
   # The term of an isolated server can rise too, but it learns of no leader.
   leaders-falling:
@@ -211,3 +215,11 @@ rules:
     description: More than {threshold} batches of entries are waiting to be applied.
     remedy: Check the CPU load and disk latency on {host} (`top`, `iostat -x 1 5`).
     action: {inspect: [cpu, disk]}
+
+fatal-errors:
+  - failed to load any existing snapshots
+  - Defaulting advertise to localhost is unsafe
+  - Error loading configuration
+  - no space left on device
+  - address already in use
+  - read-only file system

@@ -108,19 +108,22 @@ causes:
         a node with pg_ctl, because that can give two primaries.
       action: {inspect: [dcs, network]}
   postgres-stopped:
-    summary: Patroni is running on a node, but PostgreSQL is not.
+    summary: Patroni reports PostgreSQL as stopped, stopping or starting.
     when: [postgres-stopped]
     explains: [crash-loop, connectivity, leadership, progress]
     remedy:
-      brief: >-
-        Read the Patroni and PostgreSQL logs of {member} on {host}. Patroni does not start PostgreSQL while `patronictl list` shows
-        maintenance mode.
-      check: >-
-        Run `patronictl list` to see the state of {member}. Unless it is being created, read the Patroni and PostgreSQL logs on {host} and check
-        the free space with `df`. If the list says "Maintenance mode: on", the cluster is paused, and Patroni neither starts PostgreSQL nor fails over.
-      step: Run `patronictl resume` once the maintenance allows it.
-      action: {inspect: [log, status]}
-      then: [{inspect: disk}, {run: resume}]
+      - if: [signal.paused]
+        brief: Read the Patroni and PostgreSQL logs of {member} on {host}. The cluster is paused, so Patroni does not start PostgreSQL.
+        check: &postgres-logs >-
+          Run `patronictl list` to see the state of {member}. Unless it is being created, read the Patroni and PostgreSQL logs on {host} and check
+          the free space with `df`.
+        step: The cluster is paused, so Patroni neither starts PostgreSQL nor fails over. Run `patronictl resume` once the maintenance allows it.
+        action: {inspect: [log, status]}
+        then: [{inspect: disk}, {run: resume}]
+      - brief: Read the Patroni and PostgreSQL logs of {member} on {host}.
+        check: *postgres-logs
+        action: {inspect: [log, status]}
+        then: {inspect: disk}
   timeline-outdated:
     summary: A replica does not stream and is on an older timeline than the primary. A former primary can hold writes that keep it there.
     proof: Patroni reports both timelines, and replica-not-streaming fires.
@@ -271,7 +274,10 @@ headlines:
   split-brain-risk: the former primary {subjects} {is} unreachable, and {is} possibly still accepting writes
   dcs-down: its DCS, which stores the leader lock, {is} down
   no-successor: the primary {is} gone, and Patroni {cannot} promote any replica
-  postgres-stopped: PostgreSQL {has} stopped on {subjects}
+  postgres-stopped: Patroni {is} reporting PostgreSQL on {subjects} as not running
+  postgres-stopped.state-starting: Patroni reports {subjects} as starting
+  postgres-stopped.state-stopping: Patroni reports {subjects} as stopping
+  postgres-stopped.start-failed: Patroni reports that {subjects} failed to start
   timeline-outdated: "{subjects} {is} stuck on an old timeline"
   promotion-stuck: the promotion of {subjects} {is} stuck
   dcs-unreachable: "{subjects} {cannot} reach the DCS (the store of the leader lock)"

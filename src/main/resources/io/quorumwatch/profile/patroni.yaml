@@ -50,6 +50,8 @@ signals:
   # Patroni reports "unknown" when its own query fails, whether PostgreSQL has crashed or only rejects Patroni's login.
   in-group: [{request: status, field: /state, equals: [running, unknown]}]
   state-unknown: [{request: status, field: /state, equals: unknown}]
+  state-starting: [{request: status, field: /state, equals: [starting, restarting]}]
+  state-stopping: [{request: status, field: /state, equals: stopping}]
   start-failed: [{request: status, field: /state, equals: [start failed, restart failed, initdb failed, custom bootstrap failed]}]
   # Only a running primary has this position, whether or not it holds the leader lock. The role outlasts PostgreSQL.
   leads:
@@ -201,7 +203,7 @@ rules:
     value: in-group
     below: 1
     for: 30s
-    summary: "PostgreSQL is not running on {member}"
+    summary: "Patroni does not report PostgreSQL as running on {member}"
     description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup.
   postgres-state-unknown:
     value: state-unknown
@@ -355,5 +357,16 @@ rules:
     worsened-by-restart: none
     summary: automatic failover is paused
     description: The cluster is in maintenance mode, so no replica would replace a failed primary.
+    brief: Find out whether the maintenance is finished. If so, the full procedure resumes automatic failover.
     remedy: Run `patronictl resume` when the maintenance is finished.
-    action: {run: resume}
+    action: {inspect: status}
+    then: {run: resume}
+
+fatal-errors:
+  - could not locate a valid checkpoint record
+  - database files are incompatible with server
+  - has invalid permissions
+  - system ID mismatch
+  - No space left on device
+  - Address already in use
+  - Read-only file system

@@ -12,11 +12,12 @@ causes:
     explains: [audit-device-failing, requests-stuck, client-check-failing, member-not-serving, no-serving-member]
     before: disk-stalled
     remedy:
-      brief: Search the log of {member} for "audit" to find the device, and repair its destination. Do not disable it.
+      brief: Search the log of {member} for "audit" to find the device, and check its destination. Do not disable it.
       step: >-
         Search the log of {member} for "audit" to find the device, and repair its destination: the collector and the network path for a
         socket, or the volume for a file. Disabling the device would lose the salt of its hashes.
-      action: [{inspect: log}, {repair: audit}]
+      action: {inspect: [log, audit]}
+      then: {repair: audit}
   storage-failing:
     summary: Vault cannot use the storage backend that holds its data and elects its active node.
     when: [storage-failing]
@@ -48,6 +49,13 @@ causes:
       then: {repair: configuration}
 
 remedies:
+  certificate-expired: &reload
+    brief: Renew the certificate of {member}, unless its file is renewed already, then reload Vault with SIGHUP. No restart is needed.
+    step: >-
+      Renew the expired certificate of {member} (`tls_cert_file`), unless its file is renewed already. Then send Vault SIGHUP, which reloads
+      it without sealing the node. Afterwards {certificate}.
+    action: {repair: certificates}
+  certificate-expired.client-port: *reload
   restart-warning: Have the unseal keys ready, unless the node has auto-unseal.
   credentials-rejected:
     brief: *metrics-disabled-brief
@@ -80,12 +88,13 @@ remedies:
       step: "Do not restart it while its peers still have {term:links} to it."
       action: {inspect: process}
   scrapes-rate-limited:
-    brief: Exempt sys/metrics and sys/leader from the rate limit quota with the full procedure, which preserves its other settings.
+    brief: Run `vault read sys/quotas/config` to see whether sys/metrics and sys/leader are exempt from the rate limit. The full procedure exempts them.
     step: >-
       A rate limit quota rejects the agent's requests to {member}, which may still serve other clients. Add sys/metrics and sys/leader to
       `rate_limit_exempt_paths` in sys/quotas/config. A write replaces all of its settings, so run `vault read sys/quotas/config` first and
       write back every value that it shows. Stop if the read fails.
-    action: {repair: configuration}
+    action: {inspect: configuration}
+    then: {repair: configuration}
   node-removed:
     - if: [member.node-removed, healthy-majority]
       brief: &node-removed-brief Find out whether the removal of {member} was intended. If not, keep its data and follow the full procedure.

@@ -198,11 +198,12 @@ rules:
     for: {warning: 5s, page: 15s, clear-after: 5s}
     summary: "{member} rejects requests because it cannot write its audit log"
     description: Vault fails a request that no audit device has recorded.
-    brief: Free space on the audit volume of {member} (`df`), or repair the destination of its audit device. Do not disable the device.
+    brief: Check the free space of the audit volume of {member} (`df`), and the destination of its audit device. Do not disable the device.
     remedy: >-
       Free space on the audit volume of {member} (`df`) by archiving old logs, or repair the destination of its audit device. Send Vault SIGHUP if you replace the
       file. Disabling the device would lose the salt of its hashes.
-    action: {repair: audit}
+    action: {inspect: [audit, disk]}
+    then: {repair: audit}
     explains: [member-not-serving]
   # A request waits for every audit device twice, so this latency reaches a client's usual timeout.
   audit-slow:
@@ -222,8 +223,10 @@ rules:
     blind-spot: none
     summary: "an audit device of {member} fails"
     description: That device misses records. Vault serves while another one works.
+    brief: Find the failing device with `vault audit list -detailed` and in the log of {member}.
     remedy: Find the device with `vault audit list -detailed` and in the log of {member}, and repair its destination.
-    action: {repair: audit}
+    action: {inspect: [audit, log]}
+    then: {repair: audit}
   storage-failing:
     value: storage-error
     above: 0
@@ -312,8 +315,10 @@ rules:
     worsened-by-restart: none
     summary: "the licence of {member} expires within 30 days or has expired"
     description: Once a Vault Enterprise licence has terminated, a node can neither start nor unseal.
+    brief: Run `vault license get` to see when the licence terminates, and order a new one.
     remedy: Renew the licence, replace its file on every node and send Vault SIGHUP. `vault license get` shows when the current one terminates.
-    action: {repair: configuration, of: all}
+    action: {inspect: configuration}
+    then: {repair: configuration, of: all}
   file-descriptors-low:
     value: {ratio: [open-fds, max-fds]}
     above: 0.8
@@ -324,3 +329,11 @@ rules:
     remedy: Find the client that leaks connections with `ss -tn` on {host}, or raise LimitNOFILE for Vault.
     action: {repair: connections}
     explains: [connections-failing]
+
+fatal-errors:
+  - error loading TLS cert
+  - failed to open bolt file
+  - no space left on device
+  - address already in use
+  - read-only file system
+  - Error initializing storage

@@ -218,9 +218,10 @@ remedies:
     step: Save the log of {member}, then {restart}. It reloads its state from the leader.
     action: {restart: member}
   # Without clients the leader commits nothing, so stopping them would prolong the outage.
-  history-rewritten.first:
+  history-rewritten.first: &keep-clients
     step: Save the logs of all servers, and do not restart any yet. Keep the clients running, because the servers can agree again only after new commits.
     action: {run: backup, of: voters}
+  history-diverging.first: *keep-clients
   unknown.late-member:
     brief: >-
       {log-tail} to see why it does not finish the round.

@@ -226,3 +226,8 @@ rules:
     for: {warning: 15m, clear-after: 2m}
     summary: "The Postgres connection pool of {member} is at its limit"
     description: "All connections that the pool may have are open. Some may be idle; if none is, requests wait."
+
+fatal-errors:
+  - No space left on device
+  - Address already in use
+  - Read-only file system

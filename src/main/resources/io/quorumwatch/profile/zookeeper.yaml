@@ -162,3 +162,13 @@ rules:
     description: The share of the file descriptor limit that is in use is above {threshold}.
     remedy: Find the client that leaks connections in /commands/connections on the AdminServer of {member}, or raise LimitNOFILE.
     action: {repair: connections}
+
+fatal-errors:
+  - myid file is missing
+  - not in the peer list
+  - is older than the last zxid
+  - No snapshot found, but there are log entries
+  - No space left on device
+  - Address already in use
+  - Read-only file system
+  - Unable to load database on disk

@@ -856,26 +856,6 @@ components:
                   cluster: {type: string}
                   member: {type: string}
                   schema_version: {const: 1}
-    Step:
-      type: object
-      description: The first safe action of a procedure, which messages show. Absent once resolved, and from an older agent.
-      properties:
-        cause: {type: string, description: "Only in the incident's own `step`, which is that of its message. HTTP API only."}
-        text: {type: string}
-        restarts: {type: boolean, description: Whether the text orders a restart.}
-        restores: {type: boolean, description: Whether it supplies what the service lacks.}
-        actions: {type: array, items: {$ref: "#/components/schemas/Action"}, description: "What the text asks for, in order."}
-        then: {type: array, items: {$ref: "#/components/schemas/Action"}, description: What the rest of the procedure asks for.}
-    Action:
-      type: object
-      properties:
-        kind: {enum: [start, restart, stop, inspect, repair, run, escalate, wait, other]}
-        members: {type: array, items: {type: string}}
-        count: {type: integer, description: How many of the members are enough.}
-        aspects: {type: array, items: {type: string}, description: "What to inspect or repair, such as `disk` or `dcs`."}
-        command: {type: [string, "null"], description: "What to run, such as `unseal`."}
-        loses_writes: {type: boolean, description: Whether it can lose acknowledged writes.}
-        refused: {type: boolean, description: Whether restart advice refuses this restart now.}
     Health:
       description: 200 when the status is `ready` or `affected`, else 503.
       content:
@@ -1163,6 +1143,11 @@ components:
             serving_since: {type: [string, "null"], format: date-time, description: Since when it has served again while the outage stays open.}
             escalated_at: {type: [string, "null"], format: date-time, description: When it last paged again because it got worse.}
             ended_at: {type: [string, "null"], format: date-time}
+        situations:
+          type: array
+          description: The rows of the table of situations that match, in its order. Absent once resolved, and from an older agent.
+          items: {$ref: "#/components/schemas/Situation"}
+        situation: {$ref: "#/components/schemas/Situation"}
         facts:
           type: array
           description: What differs from a healthy cluster, then what has changed. Only the changes once it is resolved.
@@ -1224,6 +1209,22 @@ components:
               restarts: {type: array, items: {type: string}, description: "The members that the next step restarts, or lets the reader choose from."}
               unknown: {type: array, items: {type: string}}
               next: {type: string, description: The next command or step.}
+    Situation:
+      type: object
+      description: A matching row. The incident's own `situation` is the one that gives its message the title and step; HTTP API only.
+      properties:
+        row: {type: string, description: "Its name, or `none` if a cause stands in for it."}
+        cause: {type: string, description: The key of the cause or condition whose remedy it gives.}
+        subjects: {type: array, items: {type: string}}
+        explains: {type: array, items: {type: string}, description: The conditions that it accounts for.}
+        title: {type: [string, "null"], description: Null if the facts state what is observed.}
+        fact: {type: [string, "null"], description: A further sentence for the message.}
+        next: {type: string, description: The whole procedure.}
+        first_step: {$ref: "#/components/schemas/Step"}
+        restarts: {type: array, items: {type: string}, description: The members whose restart it permits.}
+        proven: {type: boolean}
+        disruptive: {type: boolean}
+        urgent: {type: boolean, description: Whether it comes before a page even as a warning.}
     Step:
       type: object
       description: The first safe action of a procedure, which messages show. Absent once resolved, and from an older agent.

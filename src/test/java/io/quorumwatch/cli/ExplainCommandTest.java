@@ -35,6 +35,7 @@ class ExplainCommandTest {
                 resolved conditions, oldest first
                   2026-05-01T12:00:32.000Z  WARNING  member-down on m2: a member is down or unreachable
 
+                possible causes
                 1. member-stopped on m2, m3  very likely
                    for      m2 refuses
                             m2 was running before

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class IncidentTextTest {
 
     @Test
-    void onlyTheLineBreaksOfANumberedProcedureAreRestored() {
+    void theFurtherLinesOfAProcedureAreIndented() {
         JsonNode incident =
                 HttpProbe.parse(JsonObject.of("causes", List.of(Map.of("next", "Free space.\n1. Back up.\nREADY")))
                         .encode());
@@ -24,6 +24,7 @@ class IncidentTextTest {
 
         new IncidentText(new PrintWriter(out), Colour.ofProcess()).summary(TerminalText.escape(incident));
 
-        assertThat(out.toString().lines().map(String::strip)).contains("next:  Free space.", "1. Back up.\\u000AREADY");
+        assertThat(out.toString().lines())
+                .contains("    next:  Free space.", "            1. Back up.", "            READY");
     }
 }

@@ -15,6 +15,7 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.incident.situation.SituationTable;
 import io.quorumwatch.testing.CustomProfiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -121,6 +122,15 @@ class ReferenceTablesTest {
             return "all profiles";
         }
         return others.size() <= 3 ? "all but " + String.join(", ", others) : String.join(", ", names);
+    }
+
+    @Test
+    void situationsAreCurrent() throws IOException {
+        StringBuilder rows = table("Row", "Matches when");
+        SituationTable.rows()
+                .forEach(each -> rows.append(
+                        row("`" + each.name() + "`", each.description() + (each.urgent() ? ". Urgent" : ""))));
+        assertCurrent("reference/situations.md", "situations", rows);
     }
 
     @Test

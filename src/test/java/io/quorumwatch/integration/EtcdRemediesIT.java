@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumwatch.health.restart.RestartObstacle;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.etcd.EtcdFault;
 import io.quorumwatch.testing.etcd.WatchedEtcd;
@@ -306,7 +306,7 @@ class EtcdRemediesIT {
             assertThat(first.path("cause").asText()).as("%s", first).isEqualTo(cause);
             assertThat(first.path("next").asText()).contains(text);
             // A refusal of the restart quotes the command that gives it, which is not a step to run.
-            return COMMAND.matcher(RestartObstacle.removeFrom(first.path("next").asText()))
+            return COMMAND.matcher(TestAdvice.withoutRefusal(first.path("next").asText()))
                     .results()
                     .map(match -> match.group(1))
                     .toList();

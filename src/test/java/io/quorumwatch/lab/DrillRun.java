@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.lab.drill.Drill;
 import io.quorumwatch.lab.drill.Operator;
 import io.quorumwatch.lab.drill.Workload;
@@ -126,10 +127,8 @@ final class DrillRun {
 
     private void follow(JsonObject message, Operator operator) {
         JsonObject json = message.getJsonObject("step");
-        FirstStep step = JsonForm.read(Incident.class, message.getMap()).causes().stream()
-                .filter(cause -> cause.cause().equals(json.getString("cause")))
-                .findFirst()
-                .orElseThrow()
+        FirstStep step = new IncidentSummary(JsonForm.read(Incident.class, message.getMap()), null)
+                .leading()
                 .firstStep();
         boolean known = !read.add(step.text()) || tried.contains(step.actions());
         List<Action> actions = known ? step.then() : step.actions();

@@ -60,6 +60,8 @@ class ManualMessagesTest {
     private static String shortened(JsonObject body) {
         JsonObject copy = body.copy();
         copy.put("findings", JsonArray.of(copy.getJsonArray("findings").getValue(0)));
+        // Each has the fields of a cause that a message needs.
+        copy.remove("situations");
         return copy.encodePrettily().replace("\" : ", "\": ");
     }
 }

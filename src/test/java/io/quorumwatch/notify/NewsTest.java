@@ -149,8 +149,7 @@ class NewsTest {
         world.advance(12);
 
         assertThat(summaries())
-                .containsExactly(
-                        "kv is down: the cluster has lost quorum. Also, a certificate expires. The cause is not proven.");
+                .containsExactly("kv is down: the cluster has lost quorum. Also, a certificate expires.");
     }
 
     @Test

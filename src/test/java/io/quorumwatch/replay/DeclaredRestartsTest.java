@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.runbook.Restarts;
 import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.health.restart.RestartObstacle;
+import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
@@ -42,7 +42,7 @@ class DeclaredRestartsTest {
                 "remedies: {member-frozen: {step: Bounce them all., restarts: any}}"
             })
     void aStepThatMayRestartAMemberCarriesTheRefusal(String runbook) throws IOException {
-        assertThat(steps(runbook)).isNotEmpty().allMatch(step -> step.contains(RestartObstacle.PREFIX));
+        assertThat(steps(runbook)).isNotEmpty().allMatch(step -> step.contains(Procedures.REFUSAL));
     }
 
     @ParameterizedTest
@@ -54,7 +54,7 @@ class DeclaredRestartsTest {
     void aStepThatDeclaresNoRestartCarriesNoRefusalOrWarning(String runbook) throws IOException {
         assertThat(steps(runbook))
                 .isNotEmpty()
-                .noneMatch(step -> step.contains(RestartObstacle.PREFIX) || step.contains("Careful"));
+                .noneMatch(step -> step.contains(Procedures.REFUSAL) || step.contains("Careful"));
     }
 
     @Test

@@ -7,10 +7,9 @@ import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
-import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
@@ -40,7 +39,7 @@ class OutageStepsTest {
         "recordings/netsy/certificates-renewed, 160, certificate-expired, REPAIR"
     })
     void theStepSuppliesWhatIsMissing(String recording, int second, String cause, Action.Kind kind) {
-        RankedCause urgent = urgent(recording, second);
+        Situation urgent = urgent(recording, second);
 
         assertThat(urgent.cause()).isEqualTo(cause);
         assertThat(urgent.firstStep().actions().get(0).kind()).isEqualTo(kind);
@@ -107,8 +106,8 @@ class OutageStepsTest {
 
         assertThat(down)
                 .isNotEmpty()
-                .allSatisfy(incident -> assertThat(new MessageComposer(new IncidentSummary(incident, null))
-                                .urgentCause()
+                .allSatisfy(incident -> assertThat(new IncidentSummary(incident, null)
+                                .leading()
                                 .firstStep()
                                 .actions()
                                 .get(0)
@@ -119,7 +118,7 @@ class OutageStepsTest {
     @ParameterizedTest
     @ValueSource(ints = {150, 152})
     void aFencedMemberIsNotStartedAgain(int second) {
-        RankedCause urgent = urgent("recordings/zookeeper/standalone", second);
+        Situation urgent = urgent("recordings/zookeeper/standalone", second);
 
         assertThat(urgent.cause()).isEqualTo("split-brain");
         assertThat(urgent.firstStep().actions()).extracting(Action::command).containsExactly("backup");
@@ -155,13 +154,13 @@ class OutageStepsTest {
         assertThat(run.adviceAt(45, "m0").safe()).isFalse();
     }
 
-    private static RankedCause urgent(String recording, int second) {
+    private static Situation urgent(String recording, int second) {
         ClusterConfig cluster = TestClusters.loadAll(Path.of("src/test/resources", recording, RecordingFiles.CONFIG))
                 .clusters()
                 .get(0);
-        return new MessageComposer(new IncidentSummary(
+        return new IncidentSummary(
                         Replayed.of(recording).incidentAt(second),
-                        Profiles.load().profile(cluster).plan(cluster)))
-                .urgentCause();
+                        Profiles.load().profile(cluster).plan(cluster))
+                .leading();
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
@@ -18,8 +18,9 @@ import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.health.restart.WatchedDcs;
+import io.quorumwatch.incident.IncidentAdvisor;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.incident.diagnosis.Case;
-import io.quorumwatch.incident.diagnosis.CauseTracker;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.JsonResponse;
@@ -140,8 +141,12 @@ class PatroniDcsTest {
         boolean unused = file.read(state);
         Case leaderless = Case.of("patroni", 3).fires("leader-absent");
 
-        RankedCause first = new CauseTracker(file, ErrorBarrier.NONE)
-                .causes(leaderless.file().verdicts().firing(leaderless.now()), Map.of(), dcs, NOW)
+        Situation first = TestAdvice.of(
+                        new IncidentAdvisor(file, ErrorBarrier.NONE),
+                        leaderless.file().verdicts().firing(leaderless.now()),
+                        dcs,
+                        NOW)
+                .situations()
                 .get(0);
 
         assertThat(first.cause().equals("dcs-down")).isEqualTo(down);

@@ -88,6 +88,14 @@ public final class PinnedResults {
                 at,
                 cluster + " causes",
                 incident.causes().stream().map(PinnedResults::describe).collect(Collectors.joining(", ")));
+        if (!incident.resolved()) {
+            causes.change(
+                    at,
+                    cluster + " rows",
+                    incident.situations().stream()
+                            .map(each -> each.row() + " " + each.subjects())
+                            .collect(Collectors.joining(", ")));
+        }
         // The figures in a step vary while the step stays the same.
         causes.change(at, cluster + " step", incident.firstCause().next().replaceAll("(?<= )\\d+(\\.\\d+)?(?= )", "N"));
     }

@@ -21,7 +21,7 @@ class RejectingServerTest {
         assertThat(reports).isNotEmpty().allSatisfy(incident -> {
             assertThat(incident.causes())
                     .filteredOn(cause -> cause.cause().equals("member-stopped"))
-                    .allMatch(cause -> !cause.recovered() && cause.headline().endsWith("not back in service yet"));
+                    .allMatch(cause -> !cause.recovered() && cause.headline().endsWith(" stopped"));
             assertThat(incident.firstCause().cause()).isIn("member-restarted", "credentials-rejected");
             assertThat(incident.firstCause().next())
                     .contains("is running, but rejects the token that it accepted before");

@@ -22,7 +22,8 @@ class RosterTest {
         assertThat(run.firstFiring("voter-unwatched").texts("voters"))
                 .containsExactlyInAnyOrder(
                         "m3 (peer URL http://127.0.0.14:2380)", "m4 (peer URL http://127.0.0.15:2380)");
-        assertThat(run.incidentAt(END).causes()).anyMatch(cause -> cause.next().matches("Add m[34].*member-list.*"));
+        assertThat(run.incidentAt(END).causes())
+                .anyMatch(cause -> cause.next().matches("Check which of these voters still run: m[34].*member-list.*"));
         assertThat(run.healthBetween(2, END)).doesNotContain(HealthStatus.NOT_READY);
     }
 

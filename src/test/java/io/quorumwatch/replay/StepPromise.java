@@ -6,6 +6,9 @@ import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.health.restart.RestartAdvice;
 import java.util.List;
 import java.util.function.Predicate;
@@ -29,8 +32,9 @@ public final class StepPromise {
                         .as("%s at %s: %s", step.text(), incident.at(), advice.explanation())
                         .noneMatch(restartsIt);
             }
+            // The first evaluation can precede verdicts of the same instant, and then refuses for lack of them.
             assertThat(step.then())
-                    .filteredOn(restartsIt)
+                    .filteredOn(restartsIt.and(action -> !advice.safe() || incident.state() != IncidentState.OPENED))
                     .as("%s at %s: %s", member, incident.at(), advice.explanation())
                     .allMatch(action -> action.refused() != advice.safe());
         });
@@ -43,8 +47,9 @@ public final class StepPromise {
     }
 
     private static Stream<FirstStep> steps(Incident incident) {
-        return incident.causes().stream()
-                .filter(cause -> !incident.resolved())
-                .flatMap(cause -> Stream.ofNullable(cause.firstStep()));
+        return Stream.concat(
+                        incident.situations().stream().map(Situation::firstStep),
+                        incident.causes().stream().map(RankedCause::firstStep))
+                .filter(step -> step != null && !incident.resolved());
     }
 }

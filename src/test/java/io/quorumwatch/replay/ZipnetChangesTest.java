@@ -7,7 +7,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartObstacle;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
@@ -64,7 +64,7 @@ class ZipnetChangesTest {
             RankedCause first = run.incidentAt(second).firstCause();
             assertThat(first.cause()).as("second %d", second).isEqualTo("settings-changing");
             assertThat(Stream.of("server-1", "server-2", "server-3")
-                            .filter(RestartObstacle.removeFrom(first.next())::contains))
+                            .filter(TestAdvice.withoutRefusal(first.next())::contains))
                     .as(first.next())
                     .containsExactly(remaining.split(" "));
             for (String server : remaining.split(" ", -1)) {

@@ -118,9 +118,10 @@ class IncidentRoutesVertxTest {
         JsonObject shown = site.json(PATH + "/" + incident.id());
         assertThat(shown.getJsonObject("impact").remove("summary")).isEqualTo("acme may not be serving.");
         assertThat(shown.remove("step")).isNotNull();
+        assertThat(((JsonObject) shown.remove("situation")).getString("row")).isEqualTo("condition");
         assertThat(shown.remove("timeline")).isNotNull();
         assertThat(((JsonObject) shown.remove("message")).getString("title")).startsWith("acme may not be serving");
-        String summary = "acme may not be serving: round-stall. The cause is not proven.";
+        String summary = "acme may not be serving: round-stall.";
         assertThat(shown).isEqualTo(new JsonObject(JsonForm.of(incident.withSummary(summary))));
         assertThat(incident.summary()).startsWith("acme may not be serving: no round was finalized in time.");
         assertThat(shown.getString("kind")).isEqualTo("incident");

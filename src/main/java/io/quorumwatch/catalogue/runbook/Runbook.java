@@ -66,6 +66,11 @@ public final class Runbook {
         return catalogue.parsed(Runbook.class, RunbookParser::parse);
     }
 
+    /** Whether every profile has the cause, unlike one that a profile or a user declares. */
+    public static boolean isGeneric(String cause) {
+        return RunbookParser.GENERIC_FILE.get("causes").has(cause);
+    }
+
     /** All causes, in the order that breaks ties. */
     public List<CauseSpec> causes() {
         return causes;

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 /** Merges the generic runbook, the rules of a profile and its runbook sections, base profile first. */
 final class RunbookParser {
 
-    private static final ProfileNode GENERIC_FILE = resource("generic-runbook.yaml");
+    static final ProfileNode GENERIC_FILE = resource("generic-runbook.yaml");
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
 
     private final Catalogue catalogue;

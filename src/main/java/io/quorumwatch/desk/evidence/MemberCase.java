@@ -3,6 +3,7 @@ package io.quorumwatch.desk.evidence;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.state.ClusterHistory;
@@ -17,6 +18,8 @@ import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The evidence about one member: a view of its {@link MemberHistory}, and the latest log events by or about it. */
@@ -29,6 +32,8 @@ public final class MemberCase {
     private boolean loggedUpBeforeScrape;
     private boolean seenByEarlierAgent;
     private boolean fenced;
+    private @Nullable String listedAddress;
+    private @Nullable Instant movedAt;
 
     /** Since when an earlier agent saw it refuse connections; null once a scrape has had another result. */
     private @Nullable Instant refusingSince;
@@ -46,6 +51,7 @@ public final class MemberCase {
     /** Relates the log to a scrape that the history already contains. */
     void scraped(MemberReading reading) {
         fenced &= !reading.seen();
+        trackAddress(reading);
         if (refusingSince != null && !gone()) {
             refusingSince = null;
         }
@@ -93,6 +99,25 @@ public final class MemberCase {
     /** Whether no step may simply start it. A member that last ran as a cluster of its own would do so again. */
     public boolean isFenced() {
         return fenced || observed().signals().isTrue("alone");
+    }
+
+    private void trackAddress(MemberReading reading) {
+        List<MemberStatus.Peer> peers =
+                Objects.requireNonNullElse(reading.status().members(), List.of());
+        String address = reading.status().attributes().get("address");
+        for (int i = 0; address == null && i < peers.size(); i++) {
+            address =
+                    peers.get(i).id().equals(reading.identity()) ? peers.get(i).peerUrl() : null;
+        }
+        if (address != null && !address.equals(listedAddress)) {
+            movedAt = listedAddress == null ? null : reading.answeredAt();
+            listedAddress = address;
+        }
+    }
+
+    /** Its address among its peers, if that has changed since this time; otherwise null. */
+    public @Nullable String addressChangedSince(Instant time) {
+        return movedAt == null || movedAt.isBefore(time) ? null : listedAddress;
     }
 
     public MemberHistory history() {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 /**
  * Evaluates the refusals that a profile declares.
  *
- * @param recommending the causes whose steps restart the target
+ * @param recommending the causes of the situations that permit the target's restart
  */
 record ProfileRefusals(ClusterState state, ObservedMember target, List<String> recommending, Instant now) {
 
@@ -25,9 +25,11 @@ record ProfileRefusals(ClusterState state, ObservedMember target, List<String> r
                 .findFirst();
     }
 
+    /** A situation that the refusal lists accepts its price. Where that is a risk to data, only an outage justifies it. */
     private boolean isInForce(Refusal refusal) {
-        boolean endsOutage = state.service(now).fails() && recommending.stream().anyMatch(refusal.unless()::contains);
-        return !endsOutage && (!refusal.onlyWithLeader() || !state.leaders(now).isEmpty());
+        boolean accepted = recommending.stream().anyMatch(refusal.unless()::contains)
+                && (!refusal.protectsData() || state.service(now).fails());
+        return !accepted && (!refusal.onlyWithLeader() || !state.leaders(now).isEmpty());
     }
 
     private Optional<Match> match(Refusal refusal) {

@@ -1,11 +1,12 @@
 package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.Figures;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.incident.diagnosis.Cause;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -83,15 +84,13 @@ final class RefusalEnd {
         return OF_A_FAULT.contains(reason);
     }
 
-    /** For a refusal that lasts as long as a fault, the step of the first present cause; otherwise null. */
-    static @Nullable String nextStep(Reason reason, List<RankedCause> causes) {
-        return !lastsWithFault(reason)
-                ? null
-                : causes.stream()
-                        .filter(cause -> !cause.recovered())
-                        .map(RankedCause::next)
-                        .findFirst()
-                        .orElse(null);
+    /** For a refusal that lasts as long as a fault, the procedure of the first situation that is a fault; otherwise null. */
+    static @Nullable String nextStep(Reason reason, List<Situation> situations) {
+        return situations.stream()
+                .filter(each -> lastsWithFault(reason) && !each.cause().equals(Cause.PLANNED_WORK))
+                .map(Situation::next)
+                .findFirst()
+                .orElse(null);
     }
 
     private static Optional<String> expiry(Verdict verdict, WatchPlan plan, Instant now) {

@@ -3,27 +3,35 @@ package io.quorumwatch.health.restart;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.RestartPolicy.Fault;
 import io.quorumwatch.catalogue.RestartPolicy.Repair;
 import io.quorumwatch.health.MemberState;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
-/** Finds the first of the profile's repairs that a member needs. These restarts are approved without a quorum check. */
+/**
+ * Finds the profile's repairs that a member needs. These restarts are approved without a quorum check.
+ *
+ * @param permitting the situations that permit the target's restart
+ */
 record Repairs(
         ClusterState state,
         ObservedMember target,
         RestartQuorum quorum,
         RestartConditions conditions,
-        Recommendation recommendation,
+        List<Situation> permitting,
         Instant now) {
 
     /** A rollout takes the quorum only with a later member than its first. */
@@ -34,6 +42,38 @@ record Repairs(
                 .filter(repair ->
                         repair.fault() == Fault.UNRESPONSIVE ? hangsInAnOutage() : target.up() && needs(repair))
                 .findFirst();
+    }
+
+    /** The repairs that name a permitting situation. They apply in an outage while no other voter is away, so one member restarts at a time. */
+    List<Repair> permitted() {
+        return RestartPolicy.of(state.plan().catalogue()).repairs().stream()
+                .filter(repair ->
+                        permitting.stream().anyMatch(each -> each.cause().equals(repair.cause())))
+                .filter(this::mayRun)
+                .toList();
+    }
+
+    private boolean mayRun(Repair repair) {
+        if (Cause.MEMBER_FROZEN.equals(repair.cause()) && now.isBefore(quorum.targetFailureConfirmedAt())) {
+            // A member that has just resumed needs no restart.
+            return false;
+        }
+        boolean mayBoot = repair.despite().contains(Condition.MEMBER_BOOTING.key());
+        // Where service needs every member, a proven fault of one stops it before any stall is measured.
+        boolean stopsService = state.plan().serviceNeeds().everyMember() && hasProvenFault();
+        return (state.service(now).fails() || conditions.roundsAreStalled() || stopsService)
+                && quorum.voters().stream()
+                        .allMatch(voter -> voter.up() && (mayBoot || quorum.role(voter) != MemberState.BOOTING));
+    }
+
+    boolean explains(Verdict verdict) {
+        return permitting.stream().anyMatch(each -> each.explains().contains(verdict.condition()));
+    }
+
+    /** Whether a proven fault of the target itself needs its restart. */
+    boolean hasProvenFault() {
+        return permitting.stream()
+                .anyMatch(each -> each.proven() && each.subjects().contains(target.name()));
     }
 
     boolean isNeededFor(Fault fault) {
@@ -70,7 +110,7 @@ record Repairs(
 
     /** When a majority hangs, each would otherwise wait for the others.  */
     private boolean hangsInAnOutage() {
-        return recommendation.provesOwnFault()
+        return hasProvenFault()
                 && !target.up()
                 && state.service(now).fails()
                 && state.leaders(now).isEmpty()

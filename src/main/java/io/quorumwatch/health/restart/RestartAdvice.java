@@ -1,7 +1,7 @@
 package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.Word;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -148,7 +148,7 @@ public record RestartAdvice(
         return of(cluster, name, now, notBefore, dcs, null);
     }
 
-    /** The same, with the cluster's open incident, whose steps may recommend the restart. */
+    /** The same, with the cluster's open incident, whose situations may permit the restart. */
     public static RestartAdvice of(
             ClusterSnapshot cluster,
             String name,
@@ -156,8 +156,8 @@ public record RestartAdvice(
             Instant notBefore,
             DcsHealth dcs,
             @Nullable Incident incident) {
-        List<RankedCause> causes = incident == null ? List.of() : incident.causes();
-        return new RestartCheck(cluster.state(), cluster.verdicts(), causes, dcs, name, now).advise(notBefore);
+        List<Situation> situations = incident == null ? List.of() : Situation.of(incident);
+        return new RestartCheck(cluster.state(), cluster.verdicts(), situations, dcs, name, now).advise(notBefore);
     }
 
     static RestartAdvice of(ClusterState state, List<Verdict> verdicts, String name, Instant now) {

@@ -2,7 +2,7 @@ package io.quorumwatch.health.restart;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -32,9 +32,12 @@ final class RestartCheck {
     private final RestartQuorum quorum;
     private final Providers providers;
     private final RestartPolicy policy;
-    private final Recommendation recommendation;
     private final Repairs repairs;
-    private final List<RankedCause> causes;
+    private final List<Situation> situations;
+
+    /** The causes of the situations that permit this restart. */
+    private final List<String> permitting;
+
     private final RestartCost cost;
     private final RestartText text;
     private final Instant now;
@@ -42,7 +45,7 @@ final class RestartCheck {
     RestartCheck(
             ClusterState state,
             List<Verdict> verdicts,
-            List<RankedCause> causes,
+            List<Situation> situations,
             DcsHealth dcsHealth,
             String name,
             Instant now) {
@@ -58,9 +61,12 @@ final class RestartCheck {
         quorum = new RestartQuorum(state, conditions, member, now);
         providers = new Providers(state, now);
         policy = RestartPolicy.of(state.plan().catalogue());
-        recommendation = new Recommendation(causes, state, member, quorum, now);
-        repairs = new Repairs(state, member, quorum, conditions, recommendation, now);
-        this.causes = causes;
+        this.situations = situations;
+        List<Situation> own = situations.stream()
+                .filter(each -> each.restarts().contains(name))
+                .toList();
+        permitting = own.stream().map(Situation::cause).distinct().toList();
+        repairs = new Repairs(state, member, quorum, conditions, own, now);
         cost = new RestartCost(state, member, quorum, now);
         text = new RestartText(state, member, quorum, now);
     }
@@ -89,7 +95,7 @@ final class RestartCheck {
         Serving.Reason fault = state.serving(target.name(), now).reason();
         return (fault != null && fault.isOwnFault() && fault != Serving.Reason.CUT_OFF)
                 || RestartQuorum.failedToStart(target)
-                || !recommendation.causes().isEmpty()
+                || !permitting.isEmpty()
                 || repairs.needed().isPresent();
     }
 
@@ -117,8 +123,7 @@ final class RestartCheck {
                 .or(this::checkRepair)
                 .or(this::checkSuccession)
                 .or(() -> checkHealth()
-                        .map(advice ->
-                                advice.safe() ? advice : checkRecommendation().orElse(advice)))
+                        .map(advice -> advice.safe() ? advice : checkPermitted().orElse(advice)))
                 .orElseGet(() -> advice(Reason.TOLERATED, List.of()));
     }
 
@@ -155,41 +160,34 @@ final class RestartCheck {
         return checkLost().or(this::checkCluster).or(this::checkQuorum).or(this::checkService);
     }
 
-    /** Empty unless a step recommends the restart, and it leaves a majority or is a repair that the profile declares. */
-    private Optional<RestartAdvice> checkRecommendation() {
-        List<RestartPolicy.Repair> allowed = recommendedRepairs();
-        if (recommendation.causes().isEmpty() || (allowed.isEmpty() && !recommendation.leavesMajority())) {
+    /**
+     * Empty unless a situation permits the restart, and that leaves a majority or is a repair of the profile. The situation waives the
+     * conditions that it explains, but none about data.
+     */
+    private Optional<RestartAdvice> checkPermitted() {
+        List<RestartPolicy.Repair> allowed = repairs.permitted();
+        if (permitting.isEmpty() || (allowed.isEmpty() && !quorum.keepsMajorityForRepair())) {
             return Optional.empty();
         }
-        Predicate<Verdict> tolerated =
-                verdict -> (recommendation.explains(verdict) && !conditions.isDataAtRisk(verdict))
-                        || allowed.stream().anyMatch(repair -> repairs.tolerates(repair, verdict));
-        return recommendation
-                .voterThatStoppedRounds(conditions)
+        Predicate<Verdict> tolerated = verdict -> (repairs.explains(verdict) && !conditions.isDataAtRisk(verdict))
+                || allowed.stream().anyMatch(repair -> repairs.tolerates(repair, verdict));
+        return new SpreadingChange(state, quorum, conditions, now)
+                .origin(target)
                 .map(changed -> advice(Reason.PROFILE_CONSTRAINT, List.of(changed), text.spreads(changed)))
                 .or(() -> checkRejoin(tolerated))
                 .or(this::checkRoles)
-                .or(() -> Optional.of(advice(
-                        Reason.RECOMMENDED, List.of(), text.recommended(recommendation.causes(), allowed.isEmpty()))));
+                .or(() -> Optional.of(
+                        advice(Reason.RECOMMENDED, List.of(), text.recommended(permitting, allowed.isEmpty()))));
     }
 
-    private List<RestartPolicy.Repair> recommendedRepairs() {
-        return policy.repairs().stream()
-                .filter(repair -> recommendation.allowsRepair(repair, conditions))
-                .toList();
-    }
-
-    /** Empty if the restart is safe. */
-    Optional<RestartObstacle> obstacle() {
-        RestartAdvice advice = advise(Instant.MIN);
-        return advice.safe()
-                ? Optional.empty()
-                : Optional.of(RestartObstacle.of(advice, target, awaitedVoters(), quorum, state));
+    /** What an approved restart stops; empty if nothing that clients still use. */
+    String price() {
+        return mayRun() ? new RestartWarnings(state, target, repairs, conditions, now).price() : "";
     }
 
     /** The voters whose recovery can end a refusal. A repair needs no quorum, and so waits for none. */
-    private List<ObservedMember> awaitedVoters() {
-        boolean isRepair = repairs.needed().isPresent() || !recommendedRepairs().isEmpty();
+    List<ObservedMember> awaitedVoters() {
+        boolean isRepair = repairs.needed().isPresent() || !repairs.permitted().isEmpty();
         return quorum.mayVote(target) && !isRepair
                 ? quorum.unreliable().stream().filter(voter -> !isFenced(voter)).toList()
                 : List.of();
@@ -199,11 +197,10 @@ final class RestartCheck {
     private boolean isFenced(ObservedMember member) {
         Runbook runbook = Runbook.of(state.plan().catalogue());
         return !member.up()
-                && causes.stream()
-                        .anyMatch(cause -> cause.proven()
-                                && !cause.recovered()
-                                && cause.subjects().contains(member.name())
-                                && runbook.keepsStopped(cause.cause()));
+                && situations.stream()
+                        .anyMatch(each -> each.proven()
+                                && each.subjects().contains(member.name())
+                                && runbook.keepsStopped(each.cause()));
     }
 
     private Optional<RestartAdvice> checkAddress() {
@@ -252,7 +249,7 @@ final class RestartCheck {
     }
 
     private Optional<RestartAdvice> checkRefusals(Stream<RestartPolicy.Refusal> refusals) {
-        return new ProfileRefusals(state, target, recommendation.causes(), now)
+        return new ProfileRefusals(state, target, permitting, now)
                 .first(refusals)
                 .map(match -> advice(
                         match.refusal().protectsData() ? Reason.DATA_AT_RISK : Reason.PROFILE_CONSTRAINT,
@@ -290,7 +287,7 @@ final class RestartCheck {
 
     private Optional<RestartAdvice> checkLost() {
         return new LostMember(state, target, quorum, conditions, now)
-                .prove(recommendation.provesOwnFault())
+                .prove(repairs.hasProvenFault())
                 .map(proof -> {
                     if (proof.kind() == LostMember.Kind.NO_VOTE) {
                         return checkConditions(proof.tolerated()).orElseGet(this::nonVoter);
@@ -433,7 +430,7 @@ final class RestartCheck {
                 (explanation + " " + inOutage).strip(),
                 stopsProcess ? warnings.all() : List.of(),
                 stopsProcess && warnings.causesOutage(),
-                RefusalEnd.nextStep(reason, causes));
+                RefusalEnd.nextStep(reason, situations));
     }
 
     /** Such a refusal lasts as long as the outage, so a person who knows more than the agent must be able to decide. */
@@ -441,8 +438,7 @@ final class RestartCheck {
         if (target.up()) {
             return state.service(now).fails() && !needsRestart() ? cost.describe() : "";
         }
-        boolean mayHang =
-                target.connectivity().isSilent() && recommendation.causes().isEmpty();
+        boolean mayHang = target.connectivity().isSilent() && permitting.isEmpty();
         return mayHang && !state.service(now).serves() ? text.unprovenHang() : "";
     }
 

@@ -10,6 +10,7 @@ import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
@@ -356,5 +357,20 @@ final class RestartQuorum {
         return member.links().isEmpty()
                 ? member.signals().get(Signal.BONDS)
                 : Collections.frequency(member.links().values(), true);
+    }
+
+    /** Whether a stable majority stays during a repair. It must serve, unless the cluster already rejects its clients. */
+    boolean keepsMajorityForRepair() {
+        if (state.leaders(now).size() != 1) {
+            return false;
+        }
+        if (state.service(now).fails()) {
+            List<ObservedMember> stable = replicating().stream()
+                    .filter(voter -> !now.isBefore(state.stability(voter.name()).unstableUntil()))
+                    .toList();
+            return connected(stable) >= majority();
+        }
+        boolean mayFlap = (isUnstable(target) || !target.up()) && now.isBefore(targetFailureConfirmedAt());
+        return !mayFlap && new Providers(state, now).consensusWorks() && connected(reliable()) >= majority();
     }
 }

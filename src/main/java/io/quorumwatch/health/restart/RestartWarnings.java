@@ -7,6 +7,7 @@ import io.quorumwatch.state.Providers;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What an approved restart of a running member still interrupts, or what must come before or after it. */
@@ -41,6 +42,14 @@ record RestartWarnings(
         boolean indispensable =
                 new Providers(state, now).isIndispensable(target) || declared().anyMatch(RestartPolicy.Warning::outage);
         return indispensable && !state.service(now).fails() && !conditions.roundsAreStalled();
+    }
+
+    /** The profile's description of the outage that the restart causes; empty if it causes none. */
+    String price() {
+        return declared()
+                .filter(warning -> warning.outage() && causesOutage())
+                .map(warning -> state.plan().text().render(warning.message(), target.name()))
+                .collect(Collectors.joining(" "));
     }
 
     private Stream<RestartPolicy.Warning> declared() {

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One cause with one subject, as it competes in a review.
+ * One cause with one subject, as the evidence shows it.
  *
  * @param explained the firing conditions that it explains
  */
-record Candidate(
+public record Candidate(
         CauseId id,
         Phase phase,
         Basis basis,
@@ -24,7 +24,7 @@ record Candidate(
         List<Verdict> explained,
         Hypothesis.Reach reach) {
 
-    record CauseId(String cause, @Nullable String subject) {
+    public record CauseId(String cause, @Nullable String subject) {
 
         static final CauseId UNKNOWN = new CauseId(Cause.UNKNOWN, null);
 
@@ -39,18 +39,16 @@ record Candidate(
     }
 
     /** How far the fault has got. */
-    enum Phase {
+    public enum Phase {
         /** The evidence shows it now. */
         PRESENT,
-        /** It was found earlier, and the evidence shows neither that it continues nor that it has ended. */
+        /** It was found earlier, and its end is not proven: the evidence is unclear, or its member or cluster has not served since. */
         UNCONFIRMED,
-        /** Its evidence is gone, but its member or cluster has not served since. */
-        AWAITING_SERVICE,
         ENDED
     }
 
     /** What the cause rests on, the strongest first. */
-    enum Basis {
+    public enum Basis {
         /** Its declared proof was observed. */
         PROOF,
         /** A firing condition that is a fault in itself. */
@@ -78,11 +76,17 @@ record Candidate(
         }
     }
 
-    boolean is(String cause) {
+    /** A finding that rests on a direct observation, and so has no evidence to weigh. */
+    public static Candidate observed(CauseId id, Basis basis, Step step, List<Verdict> explained) {
+        return new Candidate(
+                id, Phase.PRESENT, basis, Likelihood.LIKELY, Evidence.NONE, step, explained, Hypothesis.Reach.ALL);
+    }
+
+    public boolean is(String cause) {
         return id.cause().equals(cause);
     }
 
-    boolean isProven() {
+    public boolean isProven() {
         return basis.isProven();
     }
 
@@ -92,14 +96,29 @@ record Candidate(
     }
 
     /** Whether the fault has ended, or comes and goes and is absent at this moment. */
-    boolean isDormant() {
+    public boolean isDormant() {
         return phase == Phase.ENDED
-                || (reach.overAt() != null && phase != Phase.AWAITING_SERVICE && !is(Cause.PLANNED_WORK));
+                || (reach.overAt() != null && phase != Phase.UNCONFIRMED && !is(Cause.PLANNED_WORK));
     }
 
     /** Whether it only restates a firing condition, so that its step follows from an observation. */
-    boolean restatesCondition() {
+    public boolean restatesCondition() {
         return explained.stream().anyMatch(verdict -> is(verdict.condition()));
+    }
+
+    /** The members or links that it points to. */
+    public Stream<String> subjects() {
+        return is(Cause.UNKNOWN)
+                ? explained.stream().flatMap(verdict -> UnknownCause.lateMembers(verdict).stream())
+                : Stream.ofNullable(CauseId.isClusterWide(id.cause()) ? step.member() : id.subject());
+    }
+
+    /** Whether the whole remedy applies, and not only its checks: it follows from a proof, or from an observation. */
+    boolean mayAct() {
+        return isProven()
+                || basis == Basis.NONE
+                || step.remedy().startsWith(Cause.UNKNOWN + ".")
+                || restatesCondition();
     }
 
     /** An operator stops and restarts members to repair other faults. */
@@ -115,8 +134,8 @@ record Candidate(
         return explained.stream().map(Verdict::condition).distinct().count();
     }
 
-    Candidate in(Phase other, Step next) {
-        return new Candidate(id, other, basis, likelihood, evidence, next, explained, reach);
+    Candidate ended() {
+        return new Candidate(id, Phase.ENDED, basis, likelihood, evidence, step, explained, reach);
     }
 
     Candidate on(Basis other) {

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Which causes can produce which conditions in one cluster, and which conditions matter most. */
-record CauseGraph(CaseFile file) {
+public record CauseGraph(CaseFile file) {
 
     /** What can produce one of these also keeps its own member from serving, whether or not its runbook entry says so. */
     private static final List<Condition> STOP_SERVICE = List.of(
@@ -31,7 +31,7 @@ record CauseGraph(CaseFile file) {
             Condition.CONNECTIONS_FAILING);
 
     /** Whether a cause with this subject can produce the symptom. */
-    boolean explains(String cause, @Nullable String subject, Verdict symptom, Instant now) {
+    public boolean explains(String cause, @Nullable String subject, Verdict symptom, Instant now) {
         String condition = symptom.condition();
         MemberCase member = file.member(subject);
         if (member != null
@@ -100,7 +100,7 @@ record CauseGraph(CaseFile file) {
     }
 
     /** Whether the cause can produce a condition that means an outage. A certificate that is about to expire cannot, for example. */
-    boolean canStopService(String cause) {
+    public boolean canStopService(String cause) {
         CauseSpec spec = file.runbook().cause(cause);
         return spec != null
                 && spec.explains().stream()
@@ -110,7 +110,7 @@ record CauseGraph(CaseFile file) {
     }
 
     /** Whether the condition can account for an outage of the cluster. */
-    boolean stopsService(Verdict symptom) {
+    public boolean stopsService(Verdict symptom) {
         MemberCase member = file.member(symptom.subject());
         return file.plan().availability(symptom.condition()) != Availability.AFFECTED
                 || (symptom.severity().pages() && file.runbook().isShared(symptom.condition()))
@@ -121,7 +121,7 @@ record CauseGraph(CaseFile file) {
     }
 
     /** Whether the cause can produce the condition on any subject. */
-    boolean explains(String cause, String condition) {
+    public boolean explains(String cause, String condition) {
         if (cause.equals(Cause.PLANNED_WORK)) {
             return PlannedWork.canInclude(file, condition);
         }
@@ -158,7 +158,7 @@ record CauseGraph(CaseFile file) {
         return severity + (Condition.QUORUM_LOST.isOf(symptom) ? 2 : peripheral ? 0 : 1);
     }
 
-    Comparator<Verdict> mostSevereFirst() {
+    public Comparator<Verdict> mostSevereFirst() {
         return Comparator.comparingInt((Verdict verdict) -> -weight(verdict))
                 .thenComparing(Verdict::since)
                 .thenComparing(Verdict::topic);

@@ -9,29 +9,23 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.health.restart.DcsHealth;
-import io.quorumwatch.health.restart.RestartGate;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
 import io.quorumwatch.incident.diagnosis.Review.Entry;
 import io.quorumwatch.incident.diagnosis.Review.Role;
-import io.quorumwatch.internal.ErrorBarrier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the causes of one incident. Every output reads its result. Pure. It promises:
+ * Ranks the causes of one incident, for {@code explain}, the API, labels and metrics. No message depends on it. Pure. It promises:
  *
  * <ul>
  *   <li>A cause is proven only once its declared proof was observed. Any other is a guess, whose step only says what to check.
@@ -51,25 +45,19 @@ public final class CauseTracker {
 
     private final CaseFile file;
     private final CauseGraph graph;
-    private final ErrorBarrier barrier;
     private final Map<CauseId, TrackedCause> tracked = new LinkedHashMap<>();
     private @Nullable Incident restored;
-    private Instant restoredUntil = Instant.MIN;
     private List<Candidate> published = List.of();
     private boolean confirming;
-    private Set<String> advice = Set.of();
-    private boolean adviceChanged;
 
-    public CauseTracker(CaseFile file, ErrorBarrier barrier) {
+    public CauseTracker(CaseFile file) {
         this.file = file;
-        this.barrier = barrier;
         graph = new CauseGraph(file);
     }
 
-    /** Continues an incident from the journal. Returns its causes, which are kept until there is enough new evidence. */
-    public List<RankedCause> resume(Incident incident, Instant now) {
+    /** Continues an incident from the journal. */
+    public void resume(Incident incident, Instant now) {
         restored = incident;
-        restoredUntil = now.plus(CaseFile.SETTLES);
         for (RankedCause cause : incident.causes()) {
             boolean first = cause.equals(incident.firstCause());
             if (first || (!cause.alternative() && cause.likelihood() != Likelihood.POSSIBLE)) {
@@ -83,10 +71,6 @@ public final class CauseTracker {
             }
         }
         published = tracked.values().stream().map(TrackedCause::current).toList();
-        CauseReport report = new CauseReport(file, RestartGate.open(), now);
-        List<RankedCause> causes = report.restored(incident.causes());
-        advice = report.templates();
-        return causes;
     }
 
     /**
@@ -95,48 +79,25 @@ public final class CauseTracker {
      * @param active the firing conditions, which may include {@code cluster-not-ready}
      * @param notReady why each component of the cluster is not ready, by name
      */
-    public List<RankedCause> causes(List<Verdict> active, Map<String, String> notReady, DcsHealth dcs, Instant now) {
-        CauseReport report = new CauseReport(file, RestartGate.open(), now);
-        if (restored != null && now.isBefore(restoredUntil)) {
-            return report.restored(restored.causes());
-        }
-        List<Verdict> firing = active.stream()
-                .filter(verdict -> !Condition.CLUSTER_NOT_READY.isOf(verdict))
-                .toList();
-        List<TrackedCause> competing = update(firing, dcs, now);
-        addUnknown(competing, firing, now);
+    public List<RankedCause> causes(
+            Proposal proposal, List<Verdict> active, Map<String, String> notReady, CauseReport report, Instant now) {
+        List<TrackedCause> competing = update(proposal, now);
+        addUnknown(competing, proposal.firing(), now);
         active.stream()
                 .filter(verdict -> Condition.CLUSTER_NOT_READY.isOf(verdict) && !notReady.isEmpty())
                 .forEach(outage -> explainOutage(competing, outage, notReady, now));
         List<Entry> entries = new Review(file, competing, now).entries();
         remember(entries, now);
+        return report.of(entries.isEmpty() ? List.of(nothingKnown(now)) : entries);
+    }
 
-        List<Entry> shown = entries.isEmpty() ? List.of(nothingKnown(now)) : entries;
-        // Restart advice reads which restarts the causes need, and the final steps then read its decision.
-        List<RankedCause> causes = report.open(shown, firing);
-        Set<String> chosen = new HashSet<>(report.templates());
-        RestartGate gate = RestartGate.of(file.state(), file.verdicts()::all, causes, dcs, now);
-        List<String> refused = report.restartChoices().stream()
-                .filter(gate::refusesAll)
-                .flatMap(List::stream)
-                .toList();
-        chosen.addAll(refused);
-        adviceChanged = !advice.isEmpty() && !advice.equals(chosen);
-        advice = chosen;
-        return refused.isEmpty() ? causes : new CauseReport(file, gate, now).open(shown, firing);
+    /** Drops a cause that has turned out to be no fault, such as the stop of a fenced member. */
+    public void forget(String cause, String member) {
+        tracked.remove(new CauseId(cause, member));
     }
 
     /** Applies the present evidence, and returns the causes that compete for the conditions. */
-    private List<TrackedCause> update(List<Verdict> firing, DcsHealth dcs, Instant now) {
-        file.members().stream()
-                .filter(member -> isFencing(new CauseId(Cause.MEMBER_STOPPED, member.name())))
-                .forEach(MemberCase::markFenced);
-        List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, now, barrier);
-        hypotheses.addAll(new DcsDiagnosis(dcs).consider(file, now));
-        hypotheses.removeIf(this::contradictsJournal);
-        hypotheses.removeIf(each -> isFencing(new CauseId(each.cause(), each.subject())));
-        tracked.keySet().stream().filter(this::isFencing).toList().forEach(tracked::remove);
-        Proposal proposal = new Proposal(file, hypotheses, firing, now);
+    private List<TrackedCause> update(Proposal proposal, Instant now) {
         proposal.candidates()
                 .forEach(each -> tracked.computeIfAbsent(each.id(), id -> new TrackedCause(each, file, now)));
         tracked.values().removeIf(cause -> !standsIn(cause) && !cause.update(proposal, now));
@@ -158,13 +119,6 @@ public final class CauseTracker {
                                 cause.current().isPresent() && cause.current().basis() == Basis.INFERENCE)
                 && tracked.values().stream().anyMatch(cause -> !cause.isSteady(now));
         return competing;
-    }
-
-    /** The stop of a fenced member is no fault, so nothing may say to start it. */
-    private boolean isFencing(CauseId id) {
-        return id.cause().equals(Cause.MEMBER_STOPPED)
-                && tracked.values().stream()
-                        .anyMatch(cause -> !cause.id().equals(id) && cause.keepsStopped(id.subject()));
     }
 
     /** Whether it is offered only for conditions that no other cause explains. */
@@ -222,7 +176,7 @@ public final class CauseTracker {
     /** The previous agent saw the fault begin, so only better evidence replaces its result. */
     private static boolean isBetterInformed(TrackedCause root, Candidate rival) {
         return root.isRestored()
-                && root.current().phase() == Phase.UNCONFIRMED
+                && root.isUndecided()
                 && root.current().likelihood().compareTo(rival.likelihood()) >= 0;
     }
 
@@ -267,7 +221,7 @@ public final class CauseTracker {
                     && !file.state().service(now).fails();
         }
         return cause.explained().stream().anyMatch(graph::stopsService)
-                || (earlier && cause.phase() == Phase.AWAITING_SERVICE);
+                || (earlier && cause.phase() == Phase.UNCONFIRMED);
     }
 
     private TrackedCause track(Candidate candidate, Instant now) {
@@ -327,7 +281,7 @@ public final class CauseTracker {
     }
 
     /** A member that the previous agent saw fail had joined, and a possibility is no better than what that agent could not explain. */
-    private boolean contradictsJournal(Hypothesis hypothesis) {
+    public boolean contradictsJournal(Hypothesis hypothesis) {
         if (restored == null) {
             return false;
         }
@@ -364,7 +318,11 @@ public final class CauseTracker {
                 : ordered;
         TrackedCause unknown =
                 tracked.getOrDefault(CauseId.UNKNOWN, nothingKnown(now).tracked());
-        return new CauseReport(file, RestartGate.open(), now).resolved(causes.isEmpty() ? List.of(unknown) : causes);
+        return CauseReport.ofResolved(file, now)
+                .of((causes.isEmpty() ? List.of(unknown) : causes)
+                        .stream()
+                                .map(each -> new Entry(each, each.best().ended(), Role.PAST_FAULT, List.of()))
+                                .toList());
     }
 
     /** A resolution gives its first cause as that of the downtime, so that must be able to stop service. */
@@ -390,11 +348,6 @@ public final class CauseTracker {
     /** Whether time alone may change the causes. */
     public boolean isConfirming() {
         return confirming;
-    }
-
-    /** Whether the last review had other remedies or refusals than the one before. Changing values within a step do not count. */
-    public boolean adviceChanged() {
-        return adviceChanged;
     }
 
     /** Whether the first or a very likely cause can produce the condition. */

@@ -9,6 +9,7 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.internal.ErrorBarrier;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class Diagnoses {
         var unusedDiagnoses = of(catalogue);
     }
 
-    static Diagnoses of(Catalogue catalogue) {
+    public static Diagnoses of(Catalogue catalogue) {
         return catalogue.parsed(Diagnoses.class, Diagnoses::new);
     }
 
@@ -73,8 +74,8 @@ public final class Diagnoses {
     }
 
     /** Every hypothesis at this time, likely or not. A diagnosis that throws neither proposes nor excludes any. */
-    List<Hypothesis> consider(CaseFile file, Instant now, ErrorBarrier barrier) {
-        List<Diagnosis> diagnoses = new ArrayList<>();
+    public List<Hypothesis> consider(CaseFile file, DcsHealth dcs, Instant now, ErrorBarrier barrier) {
+        List<Diagnosis> diagnoses = new ArrayList<>(List.of(new DcsDiagnosis(dcs)));
         all.forEach(diagnosis -> diagnoses.add(new Guarded(diagnosis, barrier)));
         barrier.run(
                 ReplicationClassifier.class.getName(),

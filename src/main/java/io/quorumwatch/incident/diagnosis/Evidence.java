@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The facts about a cause as text, so that they outlive the state that they were read from. */
-record Evidence(List<String> supporting, List<String> against, List<String> unknown) {
+public record Evidence(List<String> supporting, List<String> against, List<String> unknown) {
 
     static final Evidence NONE = observed(List.of());
 

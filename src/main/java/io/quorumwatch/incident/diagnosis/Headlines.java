@@ -1,27 +1,31 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ConditionText;
 import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
 import io.quorumwatch.state.ObservedMember;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** States a cause as part of a sentence, such as "etcd-1 and etcd-2 have stopped". A cause without a template uses its summary. */
-final class Headlines {
+public final class Headlines {
 
     private static final Map<String, String> SHARED = Texts.load("runbook/headlines.yaml");
     private static final String SUBJECTS = "{subjects}";
+    private static final String DETAIL = "{detail.";
 
-    private final Map<String, String> templates = new HashMap<>(SHARED);
+    private final SortedMap<String, String> templates = new TreeMap<>(SHARED);
 
     private Headlines(Catalogue catalogue) {
         catalogue
@@ -30,20 +34,28 @@ final class Headlines {
                         file.get("headlines").entries().forEach((cause, text) -> templates.put(cause, text.text())));
     }
 
-    static Headlines of(Catalogue catalogue) {
+    public static Headlines of(Catalogue catalogue) {
         return catalogue.parsed(Headlines.class, Headlines::new);
     }
 
-    /** The key of the cause's headline. A variant of its step can have its own. */
-    String keyOf(Candidate cause) {
+    /** The key of the cause's headline. A variant of its step can have its own, and so can a signal that its member reports. */
+    public String keyOf(Candidate cause, CaseFile file) {
         String key = cause.id().cause();
         String variant = cause.step().remedy();
-        return variant.startsWith(key + ".") && templates.containsKey(variant) ? variant : key;
+        if (variant.startsWith(key + ".") && templates.containsKey(variant)) {
+            return variant;
+        }
+        MemberCase member = file.member(cause.id().subject());
+        MemberReading reading = member == null || cause.phase() != Phase.PRESENT ? null : member.page();
+        return templates.subMap(key + ".", key + "/").keySet().stream()
+                .filter(each -> reading != null && reading.signals().get(each.substring(key.length() + 1)) > 0)
+                .findFirst()
+                .orElse(key);
     }
 
     /** Returns null for the cause {@code unknown}. */
-    @Nullable
-    String render(CaseFile file, String cause, List<String> subjects, Phase phase) {
+    public @Nullable String render(
+            CaseFile file, String cause, List<String> subjects, Map<String, Object> details, Phase phase) {
         if (cause.equals(Cause.UNKNOWN)) {
             return null;
         }
@@ -53,21 +65,13 @@ final class Headlines {
         }
         String template = templates.get(
                 subjects.isEmpty() && templates.containsKey(cause + ".cluster") ? cause + ".cluster" : cause);
-        if (template == null || (subjects.isEmpty() && template.contains(SUBJECTS))) {
+        template = template == null ? null : withDetails(template, details);
+        if (template == null || template.contains(DETAIL) || (subjects.isEmpty() && template.contains(SUBJECTS))) {
             return Prose.about(summary(file, cause, subjects), subjects);
         }
         boolean aboutSubjects = template.startsWith(SUBJECTS);
         boolean plural = aboutSubjects && subjects.size() > 1;
         String text = phase == Phase.PRESENT ? inPresent(template, plural) : inPast(template, plural);
-        if (phase == Phase.AWAITING_SERVICE) {
-            // A member that does not respond may be back without the agent seeing it.
-            boolean seen = subjects.stream()
-                    .map(file::member)
-                    .allMatch(member ->
-                            member == null || !member.presence().isSilent() || ProcessFacts.respondsWithError(member));
-            String since = seen ? " and {is} not back in service yet" : " and {has} not been seen serving since";
-            text += aboutSubjects ? inPresent(since, plural) : ", and recovery is not complete";
-        }
         return file.plan().text().render(text, null).replace(SUBJECTS, Prose.list(subjects));
     }
 
@@ -88,6 +92,19 @@ final class Headlines {
             clauses.add(clause);
         }
         return String.join("; ", clauses);
+    }
+
+    private static String withDetails(String template, Map<String, Object> details) {
+        String text = template;
+        for (Map.Entry<String, Object> detail : details.entrySet()) {
+            String value = detail.getValue() instanceof List<?> values
+                    ? Prose.list(values.stream().map(String::valueOf).toList())
+                    : String.valueOf(detail.getValue());
+            // A value is foreign text, and must not become a placeholder.
+            text = text.replace(
+                    DETAIL + detail.getKey() + "}", value.replace('{', '(').replace('}', ')'));
+        }
+        return text;
     }
 
     private static String inPresent(String template, boolean plural) {

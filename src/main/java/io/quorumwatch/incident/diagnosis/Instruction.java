@@ -38,6 +38,11 @@ record Instruction(String text, List<Action> actions, List<String> mayRestart, b
         return new Instruction(other, actions, mayRestart, destructive);
     }
 
+    /** Whether it stops a member. That must not wait for restart advice, so it is no restart. */
+    boolean fences() {
+        return actions.stream().anyMatch(action -> action.kind() == Action.Kind.STOP);
+    }
+
     /** The members whose restart it declares, sorted. */
     List<String> restarts() {
         return actions.stream()

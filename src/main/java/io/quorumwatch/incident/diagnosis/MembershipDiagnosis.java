@@ -117,6 +117,11 @@ final class MembershipDiagnosis implements Diagnosis {
         String cause = started ? UNMONITORED : NOT_STARTED;
         Step step = Step.of(cause, file.member(responding.get(0).name()))
                 .with("id", id)
+                .with(
+                        "voter",
+                        entry.map(MemberStatus.Peer::name)
+                                .filter(name -> !name.isEmpty())
+                                .orElse(id))
                 .with("votes", file.state().membership().votes());
         return new Hypothesis(cause, null, List.of(absent), supporting, List.of(), () -> step).provenIf(!started);
     }

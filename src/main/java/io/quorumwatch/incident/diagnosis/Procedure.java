@@ -1,9 +1,19 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.FirstStep;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
- * All that a cause asks the operator to do.
+ * All that a situation or a cause asks the operator to do, after restart advice.
  *
  * @param first the part that a message shows
- * @param restores whether that part supplies what the service lacks
+ * @param restarts the members that it declares to restart, sorted
  */
-record Procedure(Instruction whole, Instruction first, boolean restores) {}
+public record Procedure(String text, @Nullable FirstStep first, boolean disruptive, List<String> restarts) {
+
+    /** A text that asks for no action. */
+    static Procedure of(String text) {
+        return new Procedure(text, null, false, List.of());
+    }
+}

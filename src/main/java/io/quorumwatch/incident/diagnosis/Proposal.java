@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The causes that the evidence shows at one instant, without regard to what the incident had before. */
-final class Proposal {
+public final class Proposal {
 
     /** A pending condition counts as a symptom once it would fire within this time. */
     private static final Duration IMMINENT = Duration.ofMinutes(2);
@@ -29,7 +29,7 @@ final class Proposal {
     private static final int STARTS_OF_A_LOOP = 3;
 
     /** {@code crash-loop} fires long after the last start, but explains nothing else once that is this long ago. */
-    private static final Duration LOOP_PAUSE = Duration.ofMinutes(1);
+    public static final Duration LOOP_PAUSE = Duration.ofMinutes(1);
 
     private final CauseGraph graph;
     private final List<Hypothesis> hypotheses;
@@ -37,7 +37,7 @@ final class Proposal {
     private final Instant now;
     private final Map<CauseId, Candidate> candidates = new LinkedHashMap<>();
 
-    Proposal(CaseFile file, List<Hypothesis> hypotheses, List<Verdict> firing, Instant now) {
+    public Proposal(CaseFile file, List<Hypothesis> hypotheses, List<Verdict> firing, Instant now) {
         this.hypotheses = hypotheses;
         this.firing = firing;
         this.now = now;
@@ -51,7 +51,7 @@ final class Proposal {
                 .forEach(this::addAsOwnCause);
     }
 
-    Collection<Candidate> candidates() {
+    public Collection<Candidate> candidates() {
         return candidates.values();
     }
 
@@ -65,8 +65,7 @@ final class Proposal {
     }
 
     /** The hypothesis about the cause, whether or not it holds, preferring one that is not known to be false. */
-    @Nullable
-    Hypothesis hypothesis(CauseId id) {
+    public @Nullable Hypothesis hypothesis(CauseId id) {
         return hypotheses.stream()
                 .filter(each -> each.cause().equals(id.cause())
                         && (each.subject() == null || each.subject().equals(id.subject())))

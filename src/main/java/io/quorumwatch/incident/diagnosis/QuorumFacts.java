@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** What it takes to restore the quorum or the service that stopped members have cost. */
-final class QuorumFacts {
+public final class QuorumFacts {
 
     static final String MEMBERS = "needed_members";
     static final String COUNT = "needed_count";
@@ -27,7 +27,7 @@ final class QuorumFacts {
     private QuorumFacts() {}
 
     /** Whether the step is about a member that must start for the service to return. */
-    static boolean restoresService(Step step) {
+    public static boolean restoresService(Step step) {
         return step.details().containsKey(WITH_HOSTS);
     }
 

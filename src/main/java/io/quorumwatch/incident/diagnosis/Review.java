@@ -101,7 +101,7 @@ final class Review {
                     || cause.basis().isProvisional()) {
                 return cause.phase() == Phase.PRESENT && !cause.explained().isEmpty() ? Role.ALTERNATIVE : null;
             }
-            boolean waits = cause.phase() == Phase.AWAITING_SERVICE && !hasBetterOnMember(cause);
+            boolean waits = cause.phase() == Phase.UNCONFIRMED && !hasBetterOnMember(cause);
             return waits ? Role.FAULT : cause.phase() == Phase.ENDED ? Role.PAST_FAULT : Role.ALTERNATIVE;
         }
         return switch (cause.basis()) {

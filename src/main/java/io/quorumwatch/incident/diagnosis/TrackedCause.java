@@ -3,9 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Timing;
-import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
-import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -24,7 +22,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The life of one cause within an incident: present, then awaiting service, then ended. */
+/** The life of one cause within an incident: present, then unconfirmed, then ended. */
 final class TrackedCause {
 
     private final CaseFile file;
@@ -85,10 +83,6 @@ final class TrackedCause {
                 && !best.basis().isProvisional();
         if (proposed != null && proposed.phase() == Phase.PRESENT && !weakened) {
             show(proposed, now);
-            MemberCase member = member();
-            if (member != null && member.gone() && keepsStopped(member.name())) {
-                current = current.in(Phase.PRESENT, Step.of(id().cause() + Runbook.STOPPED, member));
-            }
         } else {
             changedAt = current.phase() == Phase.PRESENT ? now : changedAt;
             current = recall(hypothesis, proposal.firing(), now);
@@ -142,7 +136,6 @@ final class TrackedCause {
         Evidence evidence =
                 hypothesis == null ? best.evidence() : best.evidence().plus(Evidence.lacking(hypothesis));
         Phase phase = Phase.ENDED;
-        Step step = best.step();
         if (evidenceGoneAt == null) {
             List<String> cutOff = best.reach().inNetwork() ? awaitingEntries() : List.of();
             if (!cutOff.isEmpty()) {
@@ -152,7 +145,6 @@ final class TrackedCause {
             }
             if (hypothesis != null && !over) {
                 phase = Phase.UNCONFIRMED;
-                step = hypothesis.next().get();
             }
             evidenceGoneAt = phase == Phase.ENDED && !isSilent() ? now : null;
         }
@@ -161,15 +153,20 @@ final class TrackedCause {
         }
         // A condition that is its own cause ends when it clears.
         boolean ownCondition = best.basis() == Basis.CONDITION || best.basis() == Basis.SYMPTOM;
-        Step waiting = phase == Phase.ENDED && endedAt == null && !ownCondition ? whileNotServing(now) : null;
-        if (waiting != null) {
-            phase = Phase.AWAITING_SERVICE;
-            step = waiting;
+        if (phase == Phase.ENDED && endedAt == null && !ownCondition && awaitsService(now)) {
+            phase = Phase.UNCONFIRMED;
         } else if (phase == Phase.ENDED && endedAt == null) {
             endedAt = now;
         }
         return new Candidate(
-                id(), phase, best.basis(), best.likelihood(), evidence, step, leftBehind(firing, now), best.reach());
+                id(),
+                phase,
+                best.basis(),
+                best.likelihood(),
+                evidence,
+                best.step(),
+                leftBehind(firing, now),
+                best.reach());
     }
 
     private List<Verdict> leftBehind(List<Verdict> firing, Instant now) {
@@ -197,36 +194,20 @@ final class TrackedCause {
                 .toList();
     }
 
-    /** Whether its member was fenced for this fault, which a plain start would bring back. */
-    boolean keepsStopped(@Nullable String subject) {
-        return subject != null
-                && subject.equals(id().subject())
-                && best.isProven()
-                && endedAt == null
-                && isSilent()
-                && file.runbook().keepsStopped(id().cause());
-    }
-
     private boolean isSilent() {
         MemberCase member = member();
         return member != null && member.looked() && !member.answers() && !ProcessFacts.respondsWithError(member);
     }
 
-    /** The step while its member, or else its cluster, does not serve; null if it does. */
-    private @Nullable Step whileNotServing(Instant now) {
+    /** Whether its member, or else its cluster, does not serve yet. */
+    private boolean awaitsService(Instant now) {
         MemberCase member = member();
         if (member == null) {
-            return file.state().service(now).fails() ? Step.of("unknown.cluster-waiting") : null;
-        }
-        if (evidenceGoneAt == null || keepsStopped(member.name())) {
-            String cause = id().cause();
-            return Step.of(
-                    file.runbook().keepsStopped(cause) ? cause + Runbook.STOPPED : "unknown.unreachable", member);
+            return file.state().service(now).fails();
         }
         Serving serving = file.state().serving(member.name(), now);
-        return !member.looked() || serving.serves() || serving.reason() == Serving.Reason.LEARNER
-                ? null
-                : Step.of("unknown.not-serving", member).with("reason", serving.label());
+        return evidenceGoneAt == null
+                || (member.looked() && !serving.serves() && serving.reason() != Serving.Reason.LEARNER);
     }
 
     private @Nullable MemberCase member() {
@@ -303,6 +284,11 @@ final class TrackedCause {
 
     void setKept(boolean kept) {
         this.kept = kept;
+    }
+
+    /** Whether the evidence has neither shown it again nor shown its end. */
+    boolean isUndecided() {
+        return current.phase() == Phase.UNCONFIRMED && evidenceGoneAt == null;
     }
 
     boolean isRestored() {

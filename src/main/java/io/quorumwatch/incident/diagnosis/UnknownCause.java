@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 
 /** What to report for conditions that no cause explains: what was observed, and where to start investigating. */
-final class UnknownCause {
+public final class UnknownCause {
 
     private UnknownCause() {}
 
@@ -79,7 +79,7 @@ final class UnknownCause {
     }
 
     /** A step that fits what was observed, or else the first step of the most severe condition. */
-    static Step firstStep(CaseFile file, List<Verdict> conditions, Instant now) {
+    public static Step firstStep(CaseFile file, List<Verdict> conditions, Instant now) {
         Step step = investigation(file, conditions, now);
         if (!step.remedy().equals(Cause.UNKNOWN)) {
             return step;

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The clauses that state an incident's {@link IncidentFact}s. A clause is empty if there is no such fact.
@@ -50,9 +49,20 @@ record FactText(Incident incident, String leader) {
                         + (fact.kind() == Kind.NODE_DELETED ? " was deleted" : " is not ready"));
     }
 
-    boolean lacksLinks(@Nullable String member) {
-        return member != null
-                && facts(Set.of(Kind.LINK_DOWN)).anyMatch(fact -> fact.members().contains(member));
+    String addressChange() {
+        return facts(Set.of(Kind.ADDRESS_CHANGED))
+                .findFirst()
+                .map(fact -> Prose.list(fact.members()) + "'s Raft address changed to " + fact.detail())
+                .orElse("");
+    }
+
+    /** The error in the log of the first member that has exited with one. */
+    String fatalError() {
+        return facts(Set.of(Kind.FATAL_ERROR))
+                .findFirst()
+                .map(fact -> "the " + (fact.members().size() == 1 ? "log of " : "logs of ") + Prose.list(fact.members())
+                        + (fact.members().size() == 1 ? " has" : " have") + " the error \"" + fact.detail() + "\"")
+                .orElse("");
     }
 
     /** Why the first scrape or pod fails. */

@@ -7,16 +7,15 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.internal.ErrorBarrier;
-import io.quorumwatch.state.Serving;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -27,7 +26,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides what one snapshot of an incident allows to be stated. Only a proven cause is named as the cause.
+ * One snapshot of an incident, with the texts that its cluster's profile gives it.
  *
  * @param plan null if the cluster is no longer configured
  */
@@ -48,9 +47,6 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
 
     private static final Set<String> OF_LINKS = Set.of(Condition.BOND_MISSING.key(), Condition.PARTITION.key());
 
-    private static final Set<String> OF_HISTORY =
-            Set.of(Condition.HISTORY_REWRITTEN.key(), Condition.HISTORY_DIVERGING.key());
-
     /** Returns the message's title and facts, followed by the detail that it has no room for. */
     public String text() {
         return new MessageComposer(this).inFull();
@@ -61,34 +57,33 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return barrier.call("the incident summary", () -> incident.withSummary(text()), () -> incident);
     }
 
-    /** Returns the whole procedure of the message's step, and of each cause that the text names. */
-    public String nextSteps() {
-        List<RankedCause> ordered = new StepChoice(this).ordered();
-        List<RankedCause> named = Stream.of(Stream.of(ordered.get(0), cause()), stated().stream(), guess().stream())
-                .flatMap(causes -> causes)
+    /** The situation that gives the title and the step. */
+    public Situation leading() {
+        return Situation.leading(Situation.of(incident), incident.conditions());
+    }
+
+    /** The other situations that state a fault of their own, in the order of the table. */
+    List<Situation> further() {
+        Situation leading = leading();
+        return Situation.of(incident).stream()
+                .filter(each -> !each.equals(leading) && each.title() != null)
+                .filter(each -> each.proven() || each.explains().contains(each.cause()))
+                .filter(each -> !leading.urgent()
+                        || each.subjects().isEmpty()
+                        || !each.subjects().equals(leading.subjects()))
+                .filter(each -> each.explains().isEmpty()
+                        || incident.conditions().stream()
+                                .filter(IncidentCondition::unplanned)
+                                .anyMatch(each::explains))
                 .toList();
-        return ordered.stream()
-                .filter(named::contains)
-                .map(RankedCause::next)
+    }
+
+    /** Returns the whole procedure of each situation that the text names, that of the message's step first. */
+    public String nextSteps() {
+        return Stream.concat(Stream.of(leading()), further().stream())
+                .map(Situation::next)
                 .distinct()
                 .collect(Collectors.joining("\n"));
-    }
-
-    /** The first of {@link #causes}, which may be a guess or unknown. */
-    public RankedCause cause() {
-        return causes().stream().findFirst().orElse(incident.firstCause());
-    }
-
-    /** The causes of the conditions that are notified, the most important first. Alternative explanations are left out. */
-    public List<RankedCause> causes() {
-        Set<String> notified = incident.conditions().stream()
-                .filter(IncidentCondition::unplanned)
-                .map(IncidentCondition::condition)
-                .collect(Collectors.toSet());
-        return incident.causes().stream()
-                .filter(cause -> !cause.alternative() && !cause.cause().equals(Cause.PLANNED_WORK))
-                .filter(cause -> cause.explains().stream().anyMatch(notified::contains))
-                .toList();
     }
 
     /** The conditions that are observed now, the most severe first. */
@@ -100,140 +95,81 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
 
     /** Describes each kind of symptom that {@link #text} does not mention, once. */
     public String otherSymptoms() {
-        Optional<String> mentioned = leadingSymptom();
+        String text = text();
         return unstatedSymptoms()
-                .map(IncidentCondition::condition)
+                .map(each -> describe(each.condition(), symptoms()))
                 .distinct()
-                .filter(key -> !mentioned.equals(Optional.of(key)))
-                .map(key -> describe(key, symptoms()))
+                .filter(clause -> !text.contains(clause))
                 .collect(Collectors.joining("; "));
     }
 
-    /** The present causes that may be stated as facts: those that are proven, or only put a condition into words. */
-    List<RankedCause> stated() {
-        return Stream.concat(Stream.of(cause()), causes().stream())
-                .distinct()
-                .filter(cause -> cause.headline() != null && !cause.recovered() && !cause.guessed())
-                .filter(cause -> !isOutOfSight(cause))
-                .toList();
+    /** The conditions that threaten data now, and those that have shown a loss in this incident. */
+    public Stream<String> dataConditions() {
+        Stream<String> threats = incident.conditions().stream()
+                .filter(each -> incident.resolved()
+                        || Condition.isLossOfData(each.condition())
+                        || (each.firing() && (!each.recovering() || each.severity() == Severity.CRITICAL)))
+                .map(IncidentCondition::condition)
+                .filter(this::threatensData);
+        Stream<String> losses = facts().facts(Set.of(Kind.DATA_LOST)).flatMap(fact -> Stream.ofNullable(fact.detail()));
+        return Stream.concat(losses, threats).distinct();
     }
 
-    /** A member that has stopped may be back by now, if the agent has lost sight of every member since. */
-    private boolean isOutOfSight(RankedCause cause) {
-        return cause.cause().equals(Cause.MEMBER_STOPPED)
-                && service() == Service.UNKNOWN
-                && plan != null
-                && facts().members(Kind.SILENT).size() == plan.members().size();
-    }
-
-    /** Whether the fault itself is no longer observed, and its member only does not serve yet. */
-    boolean isAftermath(RankedCause cause) {
-        Impact impact = incident.impact();
-        if (cause.cause().equals(Cause.MEMBER_STOPPED)) {
-            Set<String> absent = Set.of(Serving.Reason.DOWN.word(), Serving.Reason.UNKNOWN.word());
-            return impact != null
-                    && !cause.subjects().isEmpty()
-                    && cause.subjects().stream()
-                            .map(impact.members()::get)
-                            .allMatch(reason -> reason != null && !absent.contains(reason));
-        }
-        List<IncidentCondition> proofs = incident.conditions().stream()
-                .filter(each -> isShownBy(cause, each.condition()))
-                .filter(each -> each.subject() == null
-                        || cause.subjects().isEmpty()
-                        || cause.subjects().contains(each.subject()))
-                .toList();
-        return !proofs.isEmpty()
-                && proofs.stream().noneMatch(each -> symptoms().contains(each) || threatensData(each.condition()));
-    }
-
-    boolean leadsWithCause() {
-        return stated().contains(cause()) && mayExplainImpact(cause());
-    }
-
-    /** Whether the condition means that data is lost, differs between members or is about to be. */
-    boolean threatensData(String condition) {
-        return OF_HISTORY.contains(condition)
+    private boolean threatensData(String condition) {
+        return Condition.isLossOfData(condition)
+                || condition.equals(Condition.HISTORY_DIVERGING.key())
                 || (plan != null && Runbook.of(plan.catalogue()).isDataAtRisk(condition));
     }
 
-    /** Whether stating the cause also states the condition. */
-    boolean isShownBy(RankedCause cause, String condition) {
-        CauseSpec spec = plan == null ? null : Runbook.of(plan.catalogue()).cause(cause.cause());
-        return cause.cause().equals(condition) || (spec != null && spec.when().contains(condition));
-    }
-
-    /** The headline of an outage gives a reason, so only a cause of something that can stop the service belongs in it. */
-    boolean mayExplainImpact(RankedCause cause) {
-        return service() != Service.NOT_SERVING || mayStopService(cause);
-    }
-
-    boolean mayStopService(RankedCause cause) {
-        CauseSpec spec = plan == null ? null : Runbook.of(plan.catalogue()).cause(cause.cause());
-        Stream<String> explainable =
-                Stream.concat(cause.explains().stream(), spec == null ? Stream.empty() : spec.explains().stream());
-        return explainable.anyMatch(this::canStopService);
-    }
-
-    private boolean canStopService(String condition) {
+    boolean canStopService(String condition) {
         return plan == null
                 || STATED_BY_FACTS.contains(condition)
                 || plan.availability(condition) != Availability.AFFECTED;
     }
 
-    private boolean hasObservations() {
-        return !new Observations(this).unexplained().isEmpty()
-                || ((voters().isEmpty() || service() == Service.SERVING)
-                        && !facts().leadership().isEmpty());
+    /** Whether the title of a situation states the condition. */
+    boolean isInTitle(String condition) {
+        return Stream.concat(Stream.of(leading()), further().stream())
+                .filter(each -> each.title() != null)
+                .anyMatch(each -> {
+                    CauseSpec spec =
+                            plan == null ? null : Runbook.of(plan.catalogue()).cause(each.cause());
+                    return each.cause().equals(condition)
+                            || (spec != null && spec.when().contains(condition));
+                });
     }
 
-    /** The condition in the headline: one that pages, or the most severe one if there is nothing else to say. */
-    Optional<String> leadingSymptom() {
-        if (leadsWithCause()) {
-            return Optional.empty();
-        }
-        boolean alone = !hasObservations();
-        return Stream.concat(
-                        unstatedSymptoms()
-                                .filter(each -> alone || each.severity().pages()),
-                        symptoms().stream().filter(each -> alone && isStillTrue(each.condition())))
-                .map(IncidentCondition::condition)
-                .filter(key -> service() != Service.NOT_SERVING || canStopService(key))
-                .findFirst();
-    }
-
-    /** A member's lost links say more than what follows from them, such as its lag. */
-    boolean isOfUnlinkedMember(String condition) {
-        return symptoms().stream()
-                .filter(each -> each.condition().equals(condition))
-                .allMatch(each -> facts().lacksLinks(each.subject()));
-    }
-
-    /** For a condition that the facts state, where they have no words of their own. */
-    private boolean isStillTrue(String condition) {
-        return condition.equals(Condition.QUORUM_MARGIN.key())
-                ? facts().has(Kind.NO_MARGIN) && service() == Service.SERVING
-                : service() != Service.SERVING
-                        && STATED_BY_FACTS.contains(condition)
-                        && !condition.equals(Condition.CLUSTER_NOT_READY.key());
-    }
-
+    /** The symptoms that neither a title nor the facts state. */
     Stream<IncidentCondition> unstatedSymptoms() {
-        Set<String> restated = stated().stream().map(RankedCause::cause).collect(Collectors.toSet());
         boolean linksStated = facts().has(Kind.LINK_DOWN);
         return symptoms().stream()
-                .filter(each -> !restated.contains(each.condition()))
+                .filter(each -> !isInTitle(each.condition()))
                 .filter(each -> incident.impact() == null || !STATED_BY_FACTS.contains(each.condition()))
                 .filter(each -> !linksStated || !OF_LINKS.contains(each.condition()));
     }
 
+    /** How close the cluster is to losing its quorum; empty if it has a margin, or if that is not known. */
     String quorum() {
-        String voters = voters();
-        boolean unstated = voters.isEmpty()
-                && !leadingSymptom().equals(Optional.of(Condition.QUORUM_MARGIN.key()))
-                && symptoms().stream().anyMatch(each -> each.condition().equals(Condition.QUORUM_MARGIN.key()))
-                && isStillTrue(Condition.QUORUM_MARGIN.key());
-        return unstated ? Prose.sentence(describe(Condition.QUORUM_MARGIN.key(), symptoms())) : voters;
+        Impact impact = incident.impact();
+        String voters = impact == null ? "" : impactText(impact).quorum();
+        return voters.isEmpty() && lacksMargin()
+                ? Prose.sentence(describe(Condition.QUORUM_MARGIN.key(), symptoms()))
+                : voters;
+    }
+
+    /** A condition that the facts usually state and that is still true, for a title that has nothing else to say. */
+    Optional<String> statedByImpact() {
+        return symptoms().stream()
+                .map(IncidentCondition::condition)
+                .filter(key -> key.equals(Condition.QUORUM_MARGIN.key()) ? lacksMargin() : service() != Service.SERVING)
+                .filter(key -> STATED_BY_FACTS.contains(key) && !key.equals(Condition.CLUSTER_NOT_READY.key()))
+                .findFirst();
+    }
+
+    private boolean lacksMargin() {
+        return service() == Service.SERVING
+                && facts().has(Kind.NO_MARGIN)
+                && symptoms().stream().anyMatch(each -> each.condition().equals(Condition.QUORUM_MARGIN.key()));
     }
 
     ImpactText impactText(Impact impact) {
@@ -242,32 +178,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 plan == null ? ServiceNeeds.Kind.MAJORITY : plan.serviceNeeds().kind());
     }
 
-    private String voters() {
-        Impact impact = incident.impact();
-        return impact == null ? "" : impactText(impact).quorum();
-    }
-
-    /** The best guess, unless a proven cause leads and leaves no observation to explain. */
-    Optional<RankedCause> guess() {
-        return leadsWithCause() && cause().proven() && !hasObservations()
-                ? Optional.empty()
-                : causes().stream()
-                        .filter(cause -> cause.guessed() && !cause.recovered() && cause.headline() != null)
-                        .findFirst();
-    }
-
-    /** What was wrong, once nothing is. */
-    String past() {
-        RankedCause first = cause();
-        if (!first.proven() || first.headline() == null) {
-            return pastSymptom();
-        }
-        // The headline of a cause that is a condition may have no past tense.
-        return (first.explains().contains(first.cause()) ? "The alert was: " : "Earlier, ")
-                + new Observations(this).headline(first) + ".";
-    }
-
-    /** Empty after an outage: the downtime says more, and any one of its symptoms would be taken for the cause. */
+    /** What the incident was about. Empty after an outage: the downtime says more, and any one symptom would be taken for its cause. */
     String pastSymptom() {
         if (durations().downMs() > 0) {
             return "";

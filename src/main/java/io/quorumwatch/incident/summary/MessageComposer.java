@@ -7,48 +7,35 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
-import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
-import io.quorumwatch.bus.Severity;
-import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.incident.diagnosis.Cause;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Selects from an incident what the reader needs for the next action. It leaves out whole sentences, and never cuts one. Pure. */
+/** States the situations of an incident, and the facts that its reader needs for the next action. It leaves out whole sentences, and never cuts one. Pure. */
 public final class MessageComposer {
 
-    /** As guesses, these only repeat what the title says of a member, a link or the leader. */
-    private static final Set<String> RESTATEMENTS = Set.of(
-            Cause.MEMBER_STOPPED,
-            Cause.MEMBER_FROZEN,
-            Cause.MEMBER_STARVED,
-            Cause.WATCHER_CUT_OFF,
-            Cause.NETWORK_PARTITION,
-            Cause.LINK_CUT,
-            Cause.LINK_ONE_WAY,
-            Cause.MEMBER_RESTARTED,
-            Condition.SYNC_BEHIND.key(),
-            "election-unsettled",
-            "client-requests-failing");
-
-    /** New writes end these conditions, but bring back nothing that was lost. */
-    private static final Set<String> LOSSES = Set.of(Condition.HISTORY_LOST.key(), Condition.HISTORY_REWRITTEN.key());
+    /** A further fault is behind the link. Those about data are never left out. */
+    private static final int MAX_OTHER_FAULTS = 2;
 
     private final IncidentSummary summary;
     private final Incident incident;
     private final Observations observations;
-    private final RankedCause urgent;
+    private final Situation leading;
 
     public MessageComposer(IncidentSummary summary) {
         this.summary = summary;
         incident = summary.incident();
         observations = new Observations(summary);
-        urgent = new StepChoice(summary).ordered().get(0);
+        leading = summary.leading();
     }
 
     /** Returns the message. The note is the notifier's own sentence about the alert, and may be empty. */
@@ -71,20 +58,14 @@ public final class MessageComposer {
         } else {
             String fault = mainFault();
             sentences.add(title(impact(true), fault) + ".");
-            sentences.add(also(otherFaults()));
+            sentences.add(also(otherFaults(Integer.MAX_VALUE)));
             sentences.addAll(context(""));
-            Stream.concat(observations.unexplained().stream(), Stream.of(seen.error(), seen.failure()))
+            Stream.concat(observations.except(titled()).stream(), Stream.of(seen.error(), seen.failure()))
                     .filter(clause -> !clause.equals(fault))
                     .map(Prose::sentence)
                     .forEach(sentences::add);
-            // The agent's own incidents have no impact, and their conditions are their causes.
-            boolean ownCause = incident.impact() == null
-                    && !urgent.guessed()
-                    && !urgent.cause().equals(RankedCause.UNKNOWN);
-            sentences.add(ownCause || summary.leadsWithCause() || fault.isEmpty() ? "" : "The cause is not proven.");
-            summary.guess().map(MessageComposer::asGuess).ifPresent(sentences::add);
         }
-        sentences.add(summary.cause().proven() ? "" : Prose.sentence(seen.restarts()));
+        sentences.add(incident.resolved() || leading.proven() ? "" : Prose.sentence(seen.restarts()));
         sentences.add(Prose.sentence(seen.failovers()));
         return sentences.stream().filter(each -> !each.isEmpty()).distinct().collect(Collectors.joining(" "));
     }
@@ -106,7 +87,8 @@ public final class MessageComposer {
             return message;
         }
 
-        List<String> kept = dataConditions().findAny().isPresent() || !hasRoomForFault() ? essentialFacts() : List.of();
+        List<String> kept =
+                summary.dataConditions().findAny().isPresent() || !hasRoomForFault() ? essentialFacts() : List.of();
         List<String> facts = new ArrayList<>(message.facts());
         facts.removeIf(fact -> !standsAlone && earlier.facts().contains(fact) && !kept.contains(fact));
         facts.removeIf(fact -> !standsAlone
@@ -120,56 +102,40 @@ public final class MessageComposer {
         return new Message(message.title(), facts, message.step(), message.details());
     }
 
-    /** The cause whose step the message gives. */
-    public RankedCause urgentCause() {
-        return urgent;
-    }
-
-    /** The first safe action of the {@link #urgentCause}. */
+    /** The first safe action of the leading situation. */
     public String step() {
-        FirstStep first = urgent.firstStep();
-        return first == null ? urgent.next() : first.text();
+        FirstStep first = leading.firstStep();
+        return first == null ? leading.next() : first.text();
     }
 
-    /** The faults that the title does not name. None is ever left out, because any of them may be a loss of data. */
-    private List<String> otherFaults() {
-        List<RankedCause> stated = summary.stated();
-        Stream<String> losses = dataConditions()
-                .filter(key -> stated.stream().noneMatch(cause -> summary.isShownBy(cause, key)))
-                .map(key -> summary.describe(key, incident.conditions()));
-        Stream<String> unexplained = summary.unstatedSymptoms()
-                .filter(each ->
-                        each.unplanned() && incident.causeOf(each).cause().equals(RankedCause.UNKNOWN))
-                .filter(each -> !repeatsObservation(each.condition()))
-                .limit(1)
-                .map(each -> summary.describe(each.condition(), summary.symptoms()));
+    /** The risks to data that the title does not name, and then up to this many further situations. */
+    private List<String> otherFaults(int limit) {
+        List<String> data = summary.dataConditions().toList();
+        Predicate<Situation> aboutData =
+                each -> each.urgent() || each.explains().stream().anyMatch(data::contains);
         String main = mainFault();
         return Stream.of(
-                        losses,
-                        stated.stream()
-                                .filter(cause -> !summary.isAftermath(cause))
-                                .map(observations::headline),
-                        unexplained)
+                        data.stream()
+                                .filter(key -> !summary.isInTitle(key))
+                                .map(key -> summary.describe(key, incident.conditions())),
+                        Stream.ofNullable(leading.title()),
+                        summary.further().stream().filter(aboutData).map(Situation::title),
+                        summary.further().stream()
+                                .filter(aboutData.negate())
+                                .limit(limit)
+                                .map(Situation::title))
                 .flatMap(clauses -> clauses)
-                .filter(clause -> !clause.equals(main))
+                .filter(clause -> !main.equals(clause))
                 .distinct()
                 .toList();
-    }
-
-    /** The conditions that threaten data now, and losses of data, even once their condition recovers. */
-    public Stream<String> dataConditions() {
-        return incident.conditions().stream()
-                .filter(each -> LOSSES.contains(each.condition())
-                        || (each.firing() && (!each.recovering() || each.severity() == Severity.CRITICAL)))
-                .map(IncidentCondition::condition)
-                .filter(summary::threatensData)
-                .distinct();
     }
 
     private String title(String impact, String fault) {
         boolean serving = incident.impact() != null && summary.service() == Service.SERVING;
         if (fault.isEmpty()) {
-            return serving && summary.durations().downMs() == 0 && otherFaults().isEmpty()
+            return serving
+                            && summary.durations().downMs() == 0
+                            && otherFaults(1).isEmpty()
                     ? impact + " and shows no fault now"
                     : impact;
         }
@@ -186,19 +152,15 @@ public final class MessageComposer {
 
     /** The faults that the title has no room for. */
     private List<String> essentialFacts() {
-        return List.of(hasRoomForFault() ? "" : Prose.sentence(mainFault()), also(otherFaults()));
+        return List.of(hasRoomForFault() ? "" : Prose.sentence(mainFault()), also(otherFaults(MAX_OTHER_FAULTS)));
     }
 
-    /** Only a reader who was told of the outage reads "serving again" beside a fault. For any other, the two would contradict each other. */
+    /** Only a reader who knows of the outage reads "serving again" beside a fault. For any other, the two would contradict each other. */
     private Message report(String note, boolean knowsOfOutage) {
         String fault = hasRoomForFault() ? mainFault() : summary.service() == Service.SERVING ? "it has a fault" : "";
         String detailed = impact(knowsOfOutage || fault.isEmpty());
         String impact = fits(title(detailed, fault)) ? detailed : state();
         List<String> facts = new ArrayList<>(essentialFacts());
-        if (incident.impact() == null) {
-            // The agent's own incidents have no facts, and nothing else shows their errors.
-            facts.add(urgent.guessed() ? "" : String.join("; ", urgent.supporting()));
-        }
         facts.addAll(context(note));
         facts.add(impact.equals(state()) ? pastOutage() : "");
         String label = step().equals(summary.nextSteps()) ? "Details" : "Full procedure";
@@ -208,42 +170,44 @@ public final class MessageComposer {
         return new Message(title(impact, fault), facts, step, incident.impact() == null ? "" : details);
     }
 
-    /** The sentences that may fill the remaining room, the most useful first. What merely follows from a known cause is left out. */
+    /** The sentences that may fill the remaining room, the most useful first. What merely follows from a proven fault is left out. */
     private List<String> context(String note) {
         FactText seen = summary.facts();
         String fault = mainFault();
         boolean serving = summary.service() == Service.SERVING;
-        boolean explained = titleNamesCause() && !urgent.cause().equals(Condition.CLUSTER_NOT_READY.key());
-        boolean ownError = urgent.subjects().equals(seen.members(Kind.ERROR));
+        boolean explained = leading.title() != null && leading.proven();
+        boolean ownError = leading.subjects().equals(seen.members(Kind.ERROR));
         boolean leadershipMatters = (summary.quorum().isEmpty() || serving)
-                && !seen.leadership().equals(fault)
-                && (!explained || seen.has(Kind.NO_LEADER) || new StepChoice(summary).fences(urgent));
-        return List.of(
-                seen.has(Kind.AGENT_OVERLOADED)
-                        ? "The agent is short of CPU, which can make its requests time out."
-                        : "",
-                fault.isEmpty() && serving ? summary.past() : "",
-                !explained || ownError ? Prose.sentence(seen.error()) : "",
-                summary.quorum(),
-                (explained ? observations.independent() : observations.unexplained())
-                        .stream()
+                && (!explained || seen.has(Kind.NO_LEADER) || (leading.urgent() && seen.has(Kind.LEADING)));
+        List<String> observed = explained ? observations.independentOf(titled()) : observations.except(titled());
+        return Stream.of(
+                        seen.has(Kind.AGENT_OVERLOADED)
+                                ? "The agent is short of CPU, which can make its requests time out."
+                                : "",
+                        fault.isEmpty() && serving ? pastFaults() : "",
+                        Prose.sentence(seen.fatalError()),
+                        Prose.sentence(seen.addressChange()),
+                        !explained || ownError ? Prose.sentence(seen.error()) : "",
+                        summary.quorum(),
+                        observed.stream()
                                 .filter(clause -> !clause.equals(fault))
                                 .findFirst()
                                 .map(Prose::sentence)
                                 .orElse(""),
-                asGuess(urgent),
-                summary.durations().outages() > 1 ? "" : note,
-                leadershipMatters ? Prose.sentence(seen.leadership()) : "",
-                outageStart());
+                        Objects.requireNonNullElse(leading.fact(), ""),
+                        summary.durations().outages() > 1 ? "" : note,
+                        leadershipMatters ? Prose.sentence(seen.leadership()) : "",
+                        outageStart())
+                .filter(sentence -> !sentence.equals(Prose.sentence(fault)))
+                .toList();
     }
 
-    private static String asGuess(RankedCause cause) {
-        return cause.guessed()
-                        && !cause.recovered()
-                        && cause.headline() != null
-                        && !RESTATEMENTS.contains(cause.cause())
-                ? "A guess: " + cause.headline() + "."
-                : "";
+    /** The members that a title is about. */
+    private Set<String> titled() {
+        return Stream.concat(Stream.of(leading), summary.further().stream())
+                .filter(each -> each.title() != null)
+                .flatMap(each -> each.subjects().stream())
+                .collect(Collectors.toSet());
     }
 
     private String outageStart() {
@@ -266,27 +230,45 @@ public final class MessageComposer {
                 : "";
     }
 
-    private boolean titleNamesCause() {
-        return summary.stated().contains(urgent) && summary.mayExplainImpact(urgent);
-    }
-
-    /** The cause that the step is about if it is known, and otherwise what is seen. */
+    /** The row's title. Without one, it is what is seen of the members, or else the most severe condition that the row accounts for. */
     private String mainFault() {
-        if (titleNamesCause()) {
-            return observations.headline(urgent);
+        String own = leading.title();
+        if (own != null && mayExplainImpact()) {
+            return own;
         }
-        return summary.leadingSymptom()
-                .filter(key -> !summary.isOfUnlinkedMember(key))
-                .filter(key -> !repeatsObservation(key))
-                .map(key -> summary.describe(key, summary.symptoms()))
-                .or(() -> observations.unexplained().stream().findFirst())
-                .orElseGet(() -> summary.facts().leadership());
+        Set<String> others = new HashSet<>(titled());
+        leading.subjects().forEach(others::remove);
+        Optional<String> observed = observations.except(others).stream().findFirst();
+        List<String> unstated = summary.unstatedSymptoms()
+                .filter(each -> leading.explains().isEmpty() || leading.explains(each))
+                .map(IncidentCondition::condition)
+                .toList();
+        if (!mayExplainImpact()) {
+            return observed.orElseGet(this::lastResort);
+        }
+        // A row about a condition states that, whatever else is seen.
+        return (unstated.contains(leading.cause()) ? Optional.of(describe(leading.cause())) : observed)
+                .or(() -> unstated.stream().findFirst().map(this::describe))
+                .orElseGet(this::lastResort);
     }
 
-    /** Lag follows from whatever else is seen of a member. */
-    private boolean repeatsObservation(String condition) {
-        return condition.equals(Condition.MEMBER_LAGGING.key())
-                && !observations.unexplained().isEmpty();
+    private String lastResort() {
+        String leadership = summary.facts().leadership();
+        return leadership.isEmpty()
+                ? summary.statedByImpact().map(this::describe).orElse("")
+                : leadership;
+    }
+
+    /** The title of an outage gives a reason, so a situation that cannot stop the service is only a further fault. */
+    private boolean mayExplainImpact() {
+        return summary.service() != Service.NOT_SERVING
+                || leading.urgent()
+                || leading.explainsOutage()
+                || leading.explains().stream().anyMatch(summary::canStopService);
+    }
+
+    private String describe(String condition) {
+        return summary.describe(condition, summary.symptoms());
     }
 
     private String state() {
@@ -331,12 +313,10 @@ public final class MessageComposer {
                 "");
     }
 
-    /** What was observed in a resolved incident. Its cause is only inferred, and stays behind the link. */
+    /** What was observed, once it is over. A cause is only inferred, and stays behind the link. */
     private String pastFaults() {
-        List<String> losses = incident.conditions().stream()
-                .map(IncidentCondition::condition)
-                .filter(summary::threatensData)
-                .distinct()
+        List<String> losses = summary.dataConditions()
+                .filter(key -> incident.resolved())
                 .map(key -> summary.describe(key, incident.conditions()))
                 .toList();
         String members = observations.past();

@@ -4,36 +4,17 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
-import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.Serving;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What is seen of the members, as clauses for a message: one for all members in the same state, without times or quoted errors. */
 record Observations(IncidentSummary summary) {
-
-    /** A closed port alone does not show that a process has stopped, because a firewall or another listen address looks the same. */
-    String headline(RankedCause cause) {
-        List<String> subjects = cause.subjects();
-        if (cause.cause().equals(Cause.MEMBER_STOPPED) && !subjects.isEmpty()) {
-            if ((cause.recovered() || summary.incident().resolved())
-                    && !members(Kind.RESTARTED).containsAll(subjects)) {
-                return clause(subjects, " was", " were") + " unreachable";
-            }
-            if (members(Kind.REFUSING).containsAll(subjects)
-                    && !members(Kind.LOST_BY_PEERS).containsAll(subjects)) {
-                return refusing(subjects);
-            }
-        }
-        return Objects.requireNonNull(cause.headline());
-    }
 
     /** What happened to the members in a resolved incident; empty if none restarted or was unreachable. */
     String past() {
@@ -53,9 +34,9 @@ record Observations(IncidentSummary summary) {
         return text.isEmpty() ? "" : text + ".";
     }
 
-    /** What a stated cause cannot have led to: the absence of other members, and in an outage their links. */
-    List<String> independent() {
-        Set<String> named = explained();
+    /** What a fault of these members cannot have led to: the absence of other members, and in an outage their links. */
+    List<String> independentOf(Set<String> faulty) {
+        Set<String> named = new HashSet<>(faulty);
         boolean aboutMembers = !named.isEmpty();
         List<String> clauses = absences(named);
         clauses.add(
@@ -80,15 +61,9 @@ record Observations(IncidentSummary summary) {
         return clauses;
     }
 
-    private Set<String> explained() {
-        Set<String> named = new HashSet<>();
-        summary.stated().stream().filter(summary::mayExplainImpact).forEach(cause -> named.addAll(cause.subjects()));
-        return named;
-    }
-
-    /** What differs from a healthy cluster, except for the members that a stated cause is about. */
-    List<String> unexplained() {
-        Set<String> named = explained();
+    /** What differs from a healthy cluster, except for these members. */
+    List<String> except(Set<String> stated) {
+        Set<String> named = new HashSet<>(stated);
         List<String> clauses = absences(named);
         clauses.add(links(named));
         Impact impact = summary.incident().impact();

@@ -1,4 +1,4 @@
-/** States an incident in a few sentences. The API and the web UI show its summary, and people are sent a shorter message. */
+/** Composes the message of an incident from its situations and facts. The API and the web UI show the same text with more detail. */
 @NullMarked
 package io.quorumwatch.incident.summary;
 

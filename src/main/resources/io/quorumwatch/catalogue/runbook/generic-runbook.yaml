@@ -138,8 +138,10 @@ causes:
     proof: The response's status.
     explains: [member-down, watcher-blind]
     remedy:
+      brief: Check the rate limit of {member} or of its proxy, and which client uses it up.
       step: Exempt the agent from the rate limit of {member} or of its proxy, or find the client that uses up the limit.
-      action: {repair: configuration}
+      action: {inspect: [configuration, clients]}
+      then: {repair: configuration}
   client-certificate-required:
     summary: A member requires a client certificate, and the agent has none that it trusts.
     proof: The TLS error.
@@ -204,9 +206,11 @@ causes:
     proof: The date in the certificate.
     explains: [certificate-expiring, connections-failing, member-down, connectivity, leadership, progress]
     remedy:
-      brief: Renew the certificate of {member}. Restart no member until then, because it could not reconnect.
+      brief: >-
+        Renew the certificate of {member}, unless its file is renewed already, and make the server load it. Restart no member before that
+        renewal, because it could not reconnect.
       step: >-
-        Renew the expired certificate of {member}. Do not restart any member until then, because it could not reconnect.
+        Renew the expired certificate of {member}, and make the server load it. Do not restart any member until then, because it could not reconnect.
         Afterwards {certificate}.
       action: {repair: certificates}
   file-descriptors-exhausted:
@@ -265,28 +269,31 @@ causes:
     proof: The Kubernetes API.
     explains: &pod [member-down, crash-loop, member-booting, connections-failing, split-brain-risk, connectivity, leadership, history, progress, rounds]
     remedy:
-      brief: >-
-        Reduce the load of {member}, or raise its memory limit (`kubectl describe pod -n {detail.namespace} {member}`). A new limit rolls
-        every pod, so hold the others until it serves.
+      brief: Compare the memory limit of {member} with what it needs (`kubectl describe pod -n {detail.namespace} {member}`). Read the full procedure before you raise it, because that rolls every pod.
       step: >-
         Compare the memory limit of {member} (`kubectl describe pod -n {detail.namespace} {member}`) with what it needs. Raise the limit, or
         reduce the load. If it has no limit, its node ran out of memory. A new limit rolls every pod: use the guard or
         `updateStrategy: OnDelete`, so that no other pod goes before {member} serves.
-      action: {repair: memory}
+      action: {inspect: memory}
+      then: {repair: memory}
   pod-evicted:
     summary: The kubelet evicted a member's pod, because the pod or its node ran short of a resource.
     proof: The Kubernetes API.
     explains: *pod
     remedy:
+      brief: Read which resource ran short with `kubectl events -n {detail.namespace} --for pod/{member}`.
       step: Read which resource ran short with `kubectl events -n {detail.namespace} --for pod/{member}`, and free or raise it.
-      action: {repair: host}
+      action: {inspect: host}
+      then: {repair: host}
   pod-pending:
     summary: A member's pod cannot be scheduled, or its container cannot be created.
     proof: The Kubernetes API.
     explains: *pod
     remedy:
+      brief: Read why the pod cannot start with `kubectl describe pod -n {detail.namespace} {member}`. Keep its volume.
       step: Remove the obstacle that `kubectl describe pod -n {detail.namespace} {member}` shows. Keep the pod's volume.
-      action: {repair: host}
+      action: {inspect: host}
+      then: {repair: host}
   members-crashing:
     summary: Several {term:members} keep exiting and starting again, as when each new {term:leader} crashes.
     proof: At least two voters have each started twice during the present outage.
@@ -529,11 +536,12 @@ causes:
     proof: PgBouncer's error in a client check.
     explains: *new-clients
     remedy:
-      brief: Find out who disabled the database on {host}. If that work is over, run `ENABLE DATABASE_NAME;` in PgBouncer's admin console.
+      brief: Find out who disabled the database on {host}, and whether that work is over. The full procedure enables it.
       step: >-
         {detail.error} Find out who disabled that database on {host}, and why. If that work is over, run `ENABLE DATABASE_NAME;` in PgBouncer's
         admin console.
-      action: {run: enable-pool}
+      action: {inspect: configuration}
+      then: {run: enable-pool}
   client-requests-failing:
     summary: There is a {term:leader}, but the agent's client checks fail.
     proof: The server's error names the fault.
@@ -634,17 +642,20 @@ remedies:
     action: {inspect: [agent, process]}
     then: {start: member}
   voter-unwatched:
-    brief: Add {detail.voters} to the members of {cluster} in the agent's configuration.
+    brief: "Check which of these voters still run, and add those to the agent's configuration: {detail.voters}."
     step: >-
-      Add {detail.voters} to the members of {cluster} in the agent's configuration, or follow the member list with `discover.member-list`.
+      Check which of these voters still run: {detail.voters}. Add those to the members of {cluster} in the agent's configuration, or follow
+      the member list with `discover.member-list`. One that is gone for good counts for the quorum until you remove it from the {term:cluster}.
       If you leave voters out on purpose, set the parameter committee-size.
-    action: {repair: agent}
+    action: {inspect: [membership, process], of: none}
+    then: {repair: agent}
   member-stopped.removed:
-    brief: Add {member} to the {term:cluster} again. If its removal was intended, take it out of the agent's configuration instead.
+    brief: Find out whether {member} was removed on purpose. If so, take it out of the agent's configuration.
     step: >-
       {member} is no longer in the {term:cluster}. If it failed, add it again or replace it. To accept the smaller {term:cluster}, take it out of
       the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
-    action: {run: add-member}
+    action: {inspect: membership}
+    then: {run: add-member}
   member-stopped.left:
     brief: Start {member} again with its data, unless it was retired. Stop no other {term:member} until it votes again.
     step: >-

@@ -1,7 +1,7 @@
 # How a message states the causes that several profiles share. A runbook adds its own under `headlines`.
 #
 # {subjects} are its members or links; KEY.cluster applies when it has none. {is}, {are}, {cannot} and the auxiliary {has} change to the
-# past tense when the fault has ended.
+# past tense when the fault has ended. {detail.NAME} is a value of the evidence. KEY.SIGNAL applies while the member reports that signal.
 
 # The agent's view
 watcher-cut-off: the agent {cannot} reach the {term:members}
@@ -48,7 +48,7 @@ pod-evicted: the kubelet {has} evicted {subjects}
 pod-pending: the pod of {subjects} {cannot} start
 voter-not-started: a newly added {term:member} {is} not running
 unmonitored-member-down: a {term:member} that the agent does not monitor {is} down
-voter-unwatched: some of its {term:members} {are} missing from the agent's configuration
+voter-unwatched: the agent {is} not watching every voter
 split-at-start: its start may have left several {term:leaders}
 wrong-group: "{subjects} {is} in another {term:cluster}"
 connections-failing: new connections to {subjects} {are} failing
@@ -74,3 +74,12 @@ link-one-way: messages {are} lost in the direction {subjects}
 link-flapping: the network of {subjects} {is} flapping
 network-slow: the network of {subjects} {is} slow
 gossip-failing: "{subjects} {is} cut off from gossip (membership messages)"
+
+# Rows of the table of situations that state only what was observed
+situation.fenced: "{subjects} acted as a second {term:leader} and no longer responds"
+situation.network-flapping: "{subjects} {is} dropping out again and again"
+situation.member-late: "{subjects} {is} responding late or not at all"
+situation.voter-unconnected: no {term:member} is connected to the voter {detail.voter}
+situation.member-not-rejoined: "{subjects} restarted and {is} receiving nothing from the {term:leader}"
+situation.requests-failing: client requests to {subjects} {are} failing
+situation.member-starting: "{subjects} restarted and {is} not serving yet"

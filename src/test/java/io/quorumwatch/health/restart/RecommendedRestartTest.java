@@ -16,6 +16,7 @@ import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.health.Reading;
 import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.TestClusters;
@@ -159,7 +160,9 @@ class RecommendedRestartTest {
     }
 
     private RestartAdvice advice(String member, List<RankedCause> causes, Verdict... verdicts) {
-        return new RestartCheck(state, List.of(verdicts), causes, DcsHealth.UNKNOWN, member, NOW).advise(Instant.MIN);
+        return new RestartCheck(
+                        state, List.of(verdicts), TestAdvice.situationsOf(causes), DcsHealth.UNKNOWN, member, NOW)
+                .advise(Instant.MIN);
     }
 
     private static Verdict firing(String condition) {

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.health.Reading;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -166,7 +167,9 @@ class RestartHistoriesTest {
             List<RankedCause> causes = misdiagnosed
                     ? List.of(RecommendedRestartTest.cause(Likelihood.VERY_LIKELY, name(member)))
                     : List.of();
-            return new RestartCheck(state, List.of(), causes, DcsHealth.UNKNOWN, name(member), now).advise(Instant.MIN);
+            return new RestartCheck(
+                            state, List.of(), TestAdvice.situationsOf(causes), DcsHealth.UNKNOWN, name(member), now)
+                    .advise(Instant.MIN);
         }
 
         void restart(int member, int seconds) {

@@ -23,9 +23,8 @@ class AftermathTest {
         committee.firesFor("m1", "member-down");
         assertThat(first().cause()).isEqualTo("member-frozen");
         committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
-        assertThat(first().next())
-                .startsWith("This fault ended at")
-                .endsWith("Wait for the remaining conditions to clear.");
+        assertThat(first().recovered()).isTrue();
+        assertThat(first().next()).isEqualTo("Wait for the remaining conditions to clear.");
     }
 
     @Test
@@ -36,7 +35,6 @@ class AftermathTest {
         assertThat(first().cause()).isEqualTo("member-frozen");
         assertThat(first().next())
                 .doesNotContain("Wait for the remaining conditions")
-                .contains("Still firing: history-rewritten")
                 .contains("Save the logs of all servers");
     }
 
@@ -49,19 +47,7 @@ class AftermathTest {
 
         committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
 
-        assertThat(first().next()).contains("Wait for the remaining conditions");
-    }
-
-    @Test
-    void whatDoesNotCalmDownInTimeIsLookedAt() {
-        wakesAfterItStoodStill();
-        committee.passes(60);
-        assertThat(first().next()).contains("Wait for the remaining conditions");
-        committee.passes(15);
-
-        assertThat(first().next())
-                .doesNotContain("Wait for the remaining conditions")
-                .contains("Still firing: member-down");
+        assertThat(first().next()).doesNotContain("restart m1", "To count them");
     }
 
     @Test

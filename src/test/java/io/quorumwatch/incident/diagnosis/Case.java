@@ -21,10 +21,9 @@ import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.Readiness;
-import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
@@ -568,7 +567,6 @@ public final class Case {
 
     /** What the runbook says now. */
     Ranking ranking() {
-        return new Ranking(new CauseTracker(file, ErrorBarrier.NONE)
-                .causes(file.verdicts().firing(now), Map.of(), DcsHealth.UNKNOWN, now));
+        return new Ranking(TestAdvice.of(file, now).causes());
     }
 }

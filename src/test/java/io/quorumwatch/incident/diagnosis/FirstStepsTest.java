@@ -8,6 +8,8 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.health.restart.DcsHealth;
+import io.quorumwatch.incident.IncidentAdvisor;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.internal.ErrorBarrier;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +67,7 @@ class FirstStepsTest {
     @CsvSource({"apply-stalled, Check the disk", "certificate-expiring, Renew the certificate"})
     void aRepairedFaultLosesItsStepWhileItsConditionStillFires(String condition, String step) {
         Case cluster = Case.of("etcd", 3).firesFor("m2", condition);
-        CauseTracker tracker = new CauseTracker(cluster.file(), ErrorBarrier.NONE);
+        IncidentAdvisor tracker = new IncidentAdvisor(cluster.file(), ErrorBarrier.NONE);
         assertThat(causes(tracker, cluster).get(0).next()).contains(step);
 
         cluster.passes(10).fires(condition, "m2", Severity.WARNING, Map.of("recovering", true));
@@ -86,11 +88,11 @@ class FirstStepsTest {
     }
 
     private static List<RankedCause> causes(Case cluster) {
-        return causes(new CauseTracker(cluster.file(), ErrorBarrier.NONE), cluster);
+        return causes(new IncidentAdvisor(cluster.file(), ErrorBarrier.NONE), cluster);
     }
 
-    private static List<RankedCause> causes(CauseTracker tracker, Case cluster) {
-        return tracker.causes(
-                cluster.file().verdicts().firing(cluster.now()), Map.of(), DcsHealth.UNKNOWN, cluster.now());
+    private static List<RankedCause> causes(IncidentAdvisor tracker, Case cluster) {
+        return TestAdvice.of(tracker, cluster.file().verdicts().firing(cluster.now()), DcsHealth.UNKNOWN, cluster.now())
+                .causes();
     }
 }

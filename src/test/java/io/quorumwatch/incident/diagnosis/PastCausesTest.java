@@ -96,7 +96,7 @@ class PastCausesTest {
 
         assertThat(later.stream().map(RankedCause::cause)).containsExactly("member-stopped", "disk-slow");
         assertThat(later.get(0).next()).contains("start it");
-        assertThat(later.get(1).next()).contains("This fault ended at", "Still active: member-stopped");
+        assertThat(later.get(1).next()).isEqualTo("This fault is not observed now.");
         assertThat(later.get(1).supporting()).anyMatch(fact -> fact.startsWith("earlier: fsync-slow on m1 since"));
         committee.passes(20).calms("member-down", "m2");
         Incident resolved = news();

@@ -8,10 +8,9 @@ import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.health.restart.DcsHealth;
-import io.quorumwatch.health.restart.RestartGate;
-import io.quorumwatch.health.restart.RestartObstacle;
+import io.quorumwatch.health.restart.Prerequisite;
+import io.quorumwatch.health.restart.RestartApprovals;
 import io.quorumwatch.incident.summary.IncidentSummary;
-import io.quorumwatch.incident.summary.MessageComposer;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -95,8 +94,8 @@ class StepOrderTest {
                 .firesFor("m2", "member-down")
                 .fires("quorum-lost");
 
-        assertThat(cluster.ledger.evaluate(cluster.now()).causes().stream()
-                        .flatMap(cause -> cause.firstStep().actions().stream()))
+        assertThat(cluster.ledger.evaluate(cluster.now()).situations().stream()
+                        .flatMap(each -> each.firstStep().actions().stream()))
                 .filteredOn(action -> action.kind() == Action.Kind.START)
                 .flatExtracting(Action::members)
                 .containsOnly("m2");
@@ -105,14 +104,14 @@ class StepOrderTest {
     @Test
     void aRefusedRestartDoesNotWaitForAFencedServer() {
         Case cluster = withFencedServer();
-        RestartGate gate = RestartGate.of(
+        RestartApprovals approvals = new RestartApprovals(
                 cluster.state(),
                 cluster.file().verdicts()::all,
-                cluster.ledger.evaluate(cluster.now()).causes(),
+                cluster.ledger.evaluate(cluster.now()).situations(),
                 DcsHealth.UNKNOWN,
                 cluster.now());
 
-        RestartObstacle obstacle = gate.firstObstacle(List.of(List.of("m2"))).orElseThrow();
+        Prerequisite obstacle = approvals.prerequisite(List.of("m2")).orElseThrow();
 
         assertThat(obstacle.text()).doesNotContain("m3");
     }
@@ -128,8 +127,8 @@ class StepOrderTest {
     }
 
     private static FirstStep step(Case cluster) {
-        return new MessageComposer(new IncidentSummary(cluster.ledger.evaluate(cluster.now()), cluster.plan()))
-                .urgentCause()
+        return new IncidentSummary(cluster.ledger.evaluate(cluster.now()), cluster.plan())
+                .leading()
                 .firstStep();
     }
 }

@@ -158,7 +158,7 @@ class UserRunbookTest {
                         "from m1. Continue only if the backup succeeded, and stop at any unexpected error. Replace the volume of m2.");
         CaseFile throttled = Case.of(load(examples.get(4)), 3).file();
         assertThat(Headlines.of(throttled.plan().catalogue())
-                        .render(throttled, "disk-slow", List.of("m2"), Candidate.Phase.ENDED))
+                        .render(throttled, "disk-slow", List.of("m2"), Map.of(), Candidate.Phase.ENDED))
                 .isEqualTo("the volume of m2 was throttled");
         assertThat(Runbook.of(load(examples.get(5))).isSharedWith("database-growing", "learner"))
                 .isTrue();

@@ -2,7 +2,6 @@ package io.quorumwatch.incident.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
@@ -42,7 +41,7 @@ class IncidentSummaryTest {
     private Durations durations = Durations.ZERO;
 
     @Test
-    void statesWhatIsSeenAndMarksAGuess() {
+    void statesWhatIsSeenAndNoGuess() {
         add(Kind.REFUSING, null, "m1", "m3");
         add(Kind.RUNNING, null, "m1", "m3");
         add(Kind.COMMITTING, null, "m2");
@@ -53,8 +52,7 @@ class IncidentSummaryTest {
 
         assertThat(text())
                 .isEqualTo("kv is serving, but m1 and m3 run and refuse the agent's connections."
-                        + " A guess: m2 is in another cluster. m2 leads and commits, so a majority is running."
-                        + " The cause is not proven. m1 and m3 restarted.");
+                        + " m2 leads and commits, so a majority is running. m1 and m3 restarted.");
     }
 
     @Test
@@ -79,7 +77,7 @@ class IncidentSummaryTest {
     }
 
     @Test
-    void fencingComesFirstAndAGuessLast() {
+    void fencingComesFirstAlsoFromAnOlderAgent() {
         conditions = List.of("member-down", "split-brain-risk");
         List<String> none = List.of();
         causes = List.of(
@@ -100,19 +98,8 @@ class IncidentSummaryTest {
                         false,
                         none));
 
-        assertThat(new IncidentSummary(incident(), PLAN).nextSteps()).isEqualTo("Fence.\nCheck.\nInspect.");
+        assertThat(new IncidentSummary(incident(), PLAN).nextSteps()).isEqualTo("Fence.\nCheck.");
         assertThat(message().step()).isEqualTo("Fence.");
-    }
-
-    @Test
-    void aMessageSaysStoppedOnlyWithASecondWitness() {
-        add(Kind.REFUSING, null, "m1");
-        causes = List.of(
-                cause("member-stopped", "m1 has stopped", "member-down", "m1").asProven());
-        assertThat(message().title()).isEqualTo("kv is serving, but m1 refuses connections");
-
-        add(Kind.LOST_BY_PEERS, null, "m1");
-        assertThat(message().title()).isEqualTo("kv is serving, but m1 has stopped");
     }
 
     @Test
@@ -181,8 +168,7 @@ class IncidentSummaryTest {
         facts.add(new IncidentFact(Kind.LINK_DOWN, List.of("m1"), List.of("m2", "m3"), START, null));
         impact = new Impact(Service.SERVING, Map.of("m1", "cut-off"));
 
-        assertThat(text())
-                .isEqualTo("kv is serving, but m1 has no working connection to m2 and m3. The cause is not proven.");
+        assertThat(text()).isEqualTo("kv is serving, but m1 has no working connection to m2 and m3.");
     }
 
     @Test
@@ -203,8 +189,7 @@ class IncidentSummaryTest {
 
         assertThat(text())
                 .isEqualTo("kv may not be serving: m1, m2 and m3 do not respond to the agent."
-                        + " The agent is short of CPU, which can make its requests time out."
-                        + " The cause is not proven.");
+                        + " The agent is short of CPU, which can make its requests time out.");
     }
 
     @Test
@@ -226,7 +211,7 @@ class IncidentSummaryTest {
 
         assertThat(text())
                 .isEqualTo("kv is down: m1 and m2 are failing health checks. Also, a certificate is near its expiry."
-                        + " m1 and m2 report \"etcdserver: too many requests\". The cause is not proven.");
+                        + " m1 and m2 report \"etcdserver: too many requests\".");
     }
 
     @Test
@@ -255,19 +240,6 @@ class IncidentSummaryTest {
     }
 
     @Test
-    void aBlindAgentDoesNotClaimThatAMemberIsStillStopped() {
-        add(Kind.SILENT, null, "m1", "m2", "m3");
-        add(Kind.OUTAGE, null);
-        impact = new Impact(Service.UNKNOWN, Map.of());
-        causes = List.of(cause("member-stopped", "m1 is not back yet", "member-down", "m1")
-                .asProven());
-
-        assertThat(message().title()).isEqualTo("kv may not be serving: m1, m2 and m3 do not respond to the agent");
-        assertThat(message().facts())
-                .containsExactly("It went down at 02:41:00 UTC, and has not been seen serving since.");
-    }
-
-    @Test
     void onlyAReaderWhoKnowsOfTheOutageReadsServingAgain() {
         add(Kind.REFUSING, null, "m1");
         durations = new Durations(9000, 9000);
@@ -289,33 +261,6 @@ class IncidentSummaryTest {
         assertThat(Prose.about("the node is sealed", List.of("n1", "n2"))).isEqualTo("each of n1 and n2 is sealed");
         assertThat(Prose.about("a member's ticket expires", List.of("n1"))).isEqualTo("n1's ticket expires");
         assertThat(Prose.about("the members differ", List.of("m"))).isEqualTo("the members differ (m)");
-    }
-
-    @Test
-    void theStepForLostEntriesComesBeforeAGuessEvenIfItsCauseHasEnded() {
-        conditions = List.of("history-rewritten", "member-lagging");
-        List<String> none = List.of();
-        Action pause = new Action(Action.Kind.RUN, none, 0, List.of(), "backup", false, false);
-        FirstStep step = new FirstStep("Keep the logs and data.", false, false, List.of(pause), List.of());
-        RankedCause ended = new RankedCause(
-                "member-stopped",
-                Likelihood.LIKELY,
-                List.of("m1"),
-                none,
-                none,
-                none,
-                step.text(),
-                List.of("history-rewritten"),
-                true,
-                "m1 stopped",
-                false,
-                false,
-                none,
-                true,
-                step);
-        causes = List.of(cause("member-starved", "m1 is starved", "member-lagging", "m1"), ended);
-
-        assertThat(message().step()).isEqualTo(step.text());
     }
 
     private void add(Kind kind, String detail, String... members) {

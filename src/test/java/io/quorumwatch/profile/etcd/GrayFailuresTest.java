@@ -7,7 +7,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.health.restart.RestartObstacle;
+import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.replay.Replayed;
 import java.util.List;
 import java.util.stream.Stream;
@@ -121,8 +121,8 @@ class GrayFailuresTest {
         assertThat(causes).allSatisfy(first -> {
             assertThat(first.cause()).isEqualTo(cause);
             assertThat(first.subjects()).containsExactly("m0");
-            assertThat(RestartObstacle.removeFrom(first.next()))
-                    .isEqualTo(RestartObstacle.removeFrom(causes.get(0).next()));
+            assertThat(TestAdvice.withoutRefusal(first.next()))
+                    .isEqualTo(TestAdvice.withoutRefusal(causes.get(0).next()));
         });
         return causes.get(0).next();
     }

@@ -1,0 +1,155 @@
+package io.quorumwatch.incident;
+
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.health.restart.DcsHealth;
+import io.quorumwatch.health.restart.RestartApprovals;
+import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.CauseReport;
+import io.quorumwatch.incident.diagnosis.CauseTracker;
+import io.quorumwatch.incident.diagnosis.Diagnoses;
+import io.quorumwatch.incident.diagnosis.Procedures;
+import io.quorumwatch.incident.diagnosis.Proposal;
+import io.quorumwatch.incident.situation.Matches;
+import io.quorumwatch.incident.situation.Scene;
+import io.quorumwatch.internal.ErrorBarrier;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the situations of one incident, then what restart advice allows, then their steps, and last the ranked causes. Pure. */
+public final class IncidentAdvisor {
+
+    /**
+     * The result of one evaluation.
+     *
+     * @param changed whether another remedy or refusal applies. Changing figures within a step do not count
+     */
+    public record Advice(List<Situation> situations, List<RankedCause> causes, boolean changed) {}
+
+    private final CaseFile file;
+    private final ErrorBarrier barrier;
+    private final CauseTracker causes;
+    private List<Situation> earlier = List.of();
+    private Set<Object> choices = Set.of();
+    private @Nullable Advice restored;
+    private Instant restoredUntil = Instant.MIN;
+
+    public IncidentAdvisor(CaseFile file, ErrorBarrier barrier) {
+        this.file = file;
+        this.barrier = barrier;
+        causes = new CauseTracker(file);
+    }
+
+    /**
+     * Continues an incident from the journal, and returns the advice that holds until there is enough new evidence. If any step may be
+     * destructive, all are withheld, because their preconditions have not been observed again.
+     */
+    public Advice resume(Incident incident, Instant now) {
+        causes.resume(incident, now);
+        earlier = Situation.of(incident);
+        boolean withheld = incident.situations().stream().anyMatch(Situation::disruptive)
+                || incident.causes().stream()
+                        .anyMatch(cause -> cause.disruptive()
+                                || (cause.firstStep() == null && file.runbook().mayBeDestructive(cause.next())));
+        String step = new Procedures(file, now).text("unknown.restored");
+        restoredUntil = now.plus(CaseFile.SETTLES);
+        restored = withheld
+                ? new Advice(
+                        incident.situations().stream()
+                                .map(each -> each.withHarmlessStep(step))
+                                .toList(),
+                        incident.causes().stream()
+                                .map(cause -> cause.withHarmlessStep(step))
+                                .toList(),
+                        false)
+                : new Advice(incident.situations(), incident.causes(), false);
+        choices = Set.of(step);
+        return restored;
+    }
+
+    /**
+     * Evaluates the open incident.
+     *
+     * @param active the firing conditions, which may include {@code cluster-not-ready}
+     * @param notReady why each component of the cluster is not ready, by name
+     */
+    public Advice advise(
+            List<Verdict> active,
+            List<IncidentCondition> published,
+            @Nullable Impact impact,
+            List<IncidentFact> facts,
+            Map<String, String> notReady,
+            DcsHealth dcs,
+            Instant now) {
+        if (restored != null && now.isBefore(restoredUntil)) {
+            return restored;
+        }
+        List<Verdict> firing = active.stream()
+                .filter(verdict -> !Condition.CLUSTER_NOT_READY.isOf(verdict))
+                .toList();
+        Map<String, String> fenced = fence();
+        List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, dcs, now, barrier);
+        hypotheses.removeIf(causes::contradictsJournal);
+        hypotheses.removeIf(each -> each.cause().equals(Cause.MEMBER_STOPPED) && fenced.containsKey(each.subject()));
+        Proposal proposal = new Proposal(file, hypotheses, firing, now);
+
+        Procedures procedures = new Procedures(file, now);
+        Matches matches =
+                new Matches(new Scene(file, proposal, firing, published, impact, facts, fenced, now), procedures);
+        RestartApprovals approvals =
+                new RestartApprovals(file.state(), file.verdicts()::all, matches.situations(), dcs, now);
+        earlier = matches.withSteps(approvals);
+        CauseReport report =
+                CauseReport.ofOpen(file, procedures, approvals, Situation.leading(earlier, published), now);
+        List<RankedCause> ranked = causes.causes(proposal, active, notReady, report, now);
+
+        Set<Object> chosen = new HashSet<>(procedures.templates());
+        Stream.concat(
+                        earlier.stream().map(Situation::firstStep),
+                        ranked.stream().map(RankedCause::firstStep))
+                .filter(Objects::nonNull)
+                .forEach(step -> chosen.add(List.of(step.actions(), step.then())));
+        boolean changed = !choices.isEmpty() && !choices.equals(chosen);
+        choices = chosen;
+        return new Advice(earlier, ranked, changed);
+    }
+
+    /** Returns the members that no longer respond after a situation that said to stop them. Their stop is no fault, so nothing may start them. */
+    private Map<String, String> fence() {
+        Map<String, String> fenced = new LinkedHashMap<>();
+        for (Situation situation : earlier) {
+            if (situation.proven() && file.runbook().keepsStopped(situation.cause())) {
+                situation.subjects().stream()
+                        .flatMap(name -> Stream.ofNullable(file.member(name)))
+                        .filter(member -> member.looked()
+                                && !member.answers()
+                                && (!member.look().isUnusable() || member.look().mayBeAStandIn()))
+                        .forEach(member -> {
+                            member.markFenced();
+                            causes.forget(Cause.MEMBER_STOPPED, member.name());
+                            fenced.put(member.name(), situation.cause());
+                        });
+            }
+        }
+        return fenced;
+    }
+
+    public CauseTracker causes() {
+        return causes;
+    }
+}

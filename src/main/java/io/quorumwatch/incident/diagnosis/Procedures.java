@@ -1,0 +1,231 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.runbook.Remedy;
+import io.quorumwatch.catalogue.runbook.Restarts;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.health.restart.Prerequisite;
+import io.quorumwatch.health.restart.RestartApprovals;
+import io.quorumwatch.incident.diagnosis.Candidate.Basis;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** Writes the procedures of one evaluation from the runbook. None orders a restart that restart advice refuses. */
+public final class Procedures {
+
+    /** Starts the sentence that follows a procedure with a refused restart. */
+    public static final String REFUSAL = "`quorumwatch safe-to-restart` refuses to restart ";
+
+    /** A longer text without a brief is left to the link, because a part of it could lack its warnings. */
+    private static final int MAX_SHOWN_CHARACTERS = 400;
+
+    private final CaseFile file;
+    private final Instant now;
+    private final StepRenderer renderer;
+
+    public Procedures(CaseFile file, Instant now) {
+        this.file = file;
+        this.now = now;
+        renderer = new StepRenderer(file, now);
+    }
+
+    /** Returns the members that the procedure for these alike findings would restart, whatever restart advice says. */
+    public List<String> restarts(List<Candidate> group, List<Verdict> noted) {
+        // The restart of a member with a protected role has a price, so it waits until no other member needs one.
+        List<Candidate> others =
+                group.stream().filter(each -> !hasProtectedRole(each)).toList();
+        return whole(ordered(others.isEmpty() ? group : others, member -> false), noted)
+                .restarts();
+    }
+
+    /**
+     * Returns the procedure for findings that are alike.
+     *
+     * @param noted the conditions whose notes it includes
+     */
+    public Procedure write(List<Candidate> group, List<Verdict> noted, RestartApprovals approvals) {
+        List<Candidate> ordered =
+                ordered(group, member -> approvals.prerequisite(List.of(member)).isPresent());
+        Candidate first = ordered.get(0);
+        Instruction whole = whole(ordered, noted);
+        Instruction shown = approved(shown(ordered, noted), first.step(), approvals);
+        List<Action> rest = whole.actions().stream()
+                .filter(action -> !shown.actions().contains(action))
+                .map(action -> action.restarts()
+                                && approvals.prerequisite(action.members()).isPresent()
+                        ? action.asRefused()
+                        : action)
+                .toList();
+        // One refusal is enough: the operator must check each member anyway.
+        String refusal = prerequisite(whole, approvals)
+                .map(before -> REFUSAL + before.member() + " now. " + before.text())
+                .orElse("");
+        return new Procedure(
+                String.join(" ", renderer.restartWarning(whole, first.step()).text(), whole.text(), refusal)
+                        .strip(),
+                new FirstStep(shown.text(), !shown.restarts().isEmpty(), restores(first, shown), shown.actions(), rest),
+                isDisruptive(whole),
+                whole.restarts());
+    }
+
+    /** What remains to be done about a fault that has ended; empty if nothing does. */
+    String followUp(Candidate ended) {
+        String member = ended.step().member();
+        boolean guessed = ended.basis() == Basis.INFERENCE || ended.basis() == Basis.POSSIBILITY;
+        // Without its member, the step would name the leader instead.
+        return guessed || (member != null && !file.plan().knows(member))
+                ? ""
+                : renderer.optional(new Step(
+                                ended.id().cause() + Runbook.RECOVERED,
+                                member,
+                                ended.step().details()))
+                        .text();
+    }
+
+    /** The text of a remedy that is about no member. */
+    public String text(String remedy) {
+        return renderer.render(Step.of(remedy)).text();
+    }
+
+    /** The templates rendered so far, which identify the advice whatever its figures are. */
+    public Set<String> templates() {
+        return renderer.templates();
+    }
+
+    /** Members that service needs come first. Those whose role the profile protects, or whose restart is refused, come last. */
+    private List<Candidate> ordered(List<Candidate> group, Predicate<String> refused) {
+        Predicate<Candidate> restartsMember =
+                each -> each.step().member() != null && remedy(each).restarts() == Restarts.MEMBER;
+        return group.stream()
+                .sorted(Comparator.comparing((Candidate each) -> !QuorumFacts.restoresService(each.step()))
+                        .thenComparing(each -> restartsMember.test(each) && hasProtectedRole(each))
+                        .thenComparing(each -> restartsMember.test(each)
+                                && refused.test(each.step().member())))
+                .toList();
+    }
+
+    private boolean hasProtectedRole(Candidate finding) {
+        MemberCase member = file.member(finding.step().member());
+        return member != null
+                && RestartPolicy.of(file.plan().catalogue()).refusals().stream()
+                        .anyMatch(refusal -> !refusal.anyMember()
+                                && member.history().observed().signals().get(refusal.signal())
+                                        > refusal.above().in(file.plan()));
+    }
+
+    /** Each remedy once, and then the notes. A destructive step is for one member only, and needs a proof even in a note. */
+    private Instruction whole(List<Candidate> group, List<Verdict> noted) {
+        List<Instruction> parts = new ArrayList<>();
+        stepsByRemedy(group)
+                .forEach((remedy, steps) -> parts.add(
+                        remedy.destructive()
+                                ? renderer.render(remedy, steps.get(0))
+                                : renderer.renderForAll(remedy, steps)));
+        noted.stream()
+                .map(verdict -> renderer.optional(noteOf(verdict)))
+                .filter(note -> group.get(0).isProven()
+                        || (!note.destructive() && note.restarts().isEmpty()))
+                .forEach(parts::add);
+        return Instruction.join(parts);
+    }
+
+    /** The first step of the first remedy. A note with a brief comes before it, and replaces a restart or a start that it contradicts. */
+    private Instruction shown(List<Candidate> group, List<Verdict> noted) {
+        Instruction notes = Instruction.join(noted.stream()
+                .filter(verdict -> !verdict.recovering())
+                .map(verdict -> renderer.briefOfNote(noteOf(verdict)))
+                .toList());
+        Remedy remedy = remedy(group.get(0));
+        Instruction own =
+                brief(remedy, Objects.requireNonNull(stepsByRemedy(group).get(remedy)));
+        boolean contradicts = !own.restartChoices().isEmpty()
+                || (notes.fences() && !QuorumFacts.restoresService(group.get(0).step()));
+        return notes.text().isEmpty() ? own : contradicts ? notes : Instruction.join(List.of(notes, own));
+    }
+
+    private Instruction brief(Remedy remedy, List<Step> steps) {
+        Remedy first = remedy.firstStep();
+        if (first.destructive()) {
+            return Instruction.of(
+                    "Read the full procedure before you act: it starts with a backup, and can lose data.");
+        }
+        if (remedy.brief().isEmpty() && first.template().length() > MAX_SHOWN_CHARACTERS) {
+            return Instruction.of("Follow the full procedure, which is too long for this message.");
+        }
+        if (remedy.destructive() || (first.restarts() != Restarts.NONE && first.restarts() != Restarts.UNDECLARED)) {
+            return renderer.render(first, steps.get(0));
+        }
+        return renderer.renderForAll(
+                first,
+                steps.stream()
+                        .sorted(Comparator.comparing(step -> String.valueOf(step.member())))
+                        .toList());
+    }
+
+    /** A refused restart gives way to what must come first, and an approved one states its price. A text that only may restart is kept. */
+    private Instruction approved(Instruction shown, Step step, RestartApprovals approvals) {
+        Optional<Prerequisite> before = prerequisite(shown, approvals);
+        String warning =
+                before.map(each -> "Do not restart " + each.member() + " yet.").orElse("");
+        if (before.isPresent() && !shown.restarts().isEmpty()) {
+            return new Instruction(
+                    warning + " " + before.get().text(), List.of(before.get().action()), List.of(), false);
+        }
+        String price =
+                shown.restarts().size() == 1 ? approvals.price(shown.restarts().get(0)) : "";
+        return Instruction.join(
+                List.of(renderer.restartWarning(shown, step), shown, Instruction.of(warning), Instruction.of(price)));
+    }
+
+    private static Optional<Prerequisite> prerequisite(Instruction instruction, RestartApprovals approvals) {
+        return instruction.restartChoices().stream()
+                .flatMap(choices -> approvals.prerequisite(choices).stream())
+                .findFirst();
+    }
+
+    private boolean restores(Candidate finding, Instruction shown) {
+        return QuorumFacts.restoresService(finding.step())
+                || (finding.isProven()
+                        && file.state().service(now).fails()
+                        && shown.actions().stream()
+                                .anyMatch(action -> action.kind() == Action.Kind.REPAIR
+                                        && !action.aspects().contains(Action.Aspect.AGENT)));
+    }
+
+    private boolean isDisruptive(Instruction whole) {
+        return whole.destructive()
+                || whole.fences()
+                || whole.restartChoices().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(member -> file.state().serving(member, now).serves());
+    }
+
+    private Map<Remedy, List<Step>> stepsByRemedy(List<Candidate> group) {
+        return group.stream()
+                .collect(Collectors.groupingBy(
+                        this::remedy, LinkedHashMap::new, Collectors.mapping(Candidate::step, Collectors.toList())));
+    }
+
+    private Remedy remedy(Candidate finding) {
+        return finding.mayAct() ? renderer.select(finding.step()) : renderer.selectCheck(finding.step());
+    }
+
+    private static Step noteOf(Verdict verdict) {
+        return Step.about(verdict.condition() + Runbook.NOTE, verdict);
+    }
+}

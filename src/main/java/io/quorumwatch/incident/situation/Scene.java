@@ -1,0 +1,318 @@
+package io.quorumwatch.incident.situation;
+
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.desk.evidence.MissingEdges;
+import io.quorumwatch.incident.diagnosis.Candidate;
+import io.quorumwatch.incident.diagnosis.Candidate.Basis;
+import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
+import io.quorumwatch.incident.diagnosis.Candidate.Phase;
+import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.CauseGraph;
+import io.quorumwatch.incident.diagnosis.Proposal;
+import io.quorumwatch.incident.diagnosis.QuorumFacts;
+import io.quorumwatch.incident.diagnosis.UnknownCause;
+import io.quorumwatch.state.Service;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the predicates of the table read: the present evidence and its recent history, but no ranking.
+ *
+ * @param firing the firing conditions, without {@code cluster-not-ready}
+ * @param stopped the fenced members, each with the cause for which it was stopped
+ */
+public record Scene(
+        CaseFile file,
+        Proposal proposal,
+        List<Verdict> firing,
+        List<IncidentCondition> published,
+        @Nullable Impact impact,
+        List<IncidentFact> facts,
+        Map<String, String> stopped,
+        Instant now) {
+
+    /** The present findings of these causes, proven or likely, in that order of the causes. */
+    Stream<Candidate> found(String... causes) {
+        return Stream.of(causes).flatMap(this::possible).filter(Scene::isLikely);
+    }
+
+    /** The present findings of the cause, even if some of their evidence cannot be observed. */
+    Stream<Candidate> possible(String cause) {
+        return present().filter(each -> each.is(cause));
+    }
+
+    static boolean isLikely(Candidate finding) {
+        return finding.basis() != Basis.POSSIBILITY;
+    }
+
+    Stream<Candidate> proven(String... causes) {
+        return found(causes).filter(Candidate::isProven);
+    }
+
+    /** The findings of the causes that a profile or a user declares, in the order of the runbook. One that has yet to fire comes last. */
+    Stream<Candidate> ofRunbook() {
+        return present()
+                .filter(each -> each.basis() != Basis.CONDITION && each.basis() != Basis.SYMPTOM)
+                .filter(each -> !Runbook.isGeneric(each.id().cause()))
+                .sorted(Comparator.comparing((Candidate each) -> isPending(each))
+                        .thenComparingInt(
+                                each -> file.runbook().position(each.id().cause())));
+    }
+
+    private Stream<Candidate> present() {
+        return proposal.candidates().stream()
+                .filter(each -> each.phase() == Phase.PRESENT && (each.isProven() || isWorthChecking(each)))
+                .sorted(Comparator.comparing((Candidate each) -> !votes(each))
+                        .thenComparing(each -> String.valueOf(each.id().subject())));
+    }
+
+    /** An unproven cause must be able to explain what is wrong now. A flapping network is also the suspect between two interruptions. */
+    private boolean isWorthChecking(Candidate finding) {
+        if (lacksLeader()
+                && file.committee().stream().allMatch(MemberCase::answers)
+                && finding.basis() != Basis.SYMPTOM) {
+            return new CauseGraph(file).explains(finding.id().cause(), Condition.LEADER_ABSENT.key());
+        }
+        if (!isLikely(finding)
+                && file.committee().stream()
+                        .anyMatch(member -> member.history().isReconnecting(now)
+                                || member.resumedAfter(now.minus(MissingEdges.BONDS_AGAIN)))) {
+            // The member that has just returned is the better explanation.
+            return false;
+        }
+        return finding.is(Cause.LINK_FLAPPING)
+                || (finding.is(Cause.MEMBER_RESTARTED) && !serves(finding))
+                || isDown()
+                || finding.explained().stream().anyMatch(verdict -> !verdict.recovering() && !onlyLingers(verdict));
+    }
+
+    /** Whether the finding restates a condition that is true, but has not lasted long enough to fire. */
+    boolean isPending(Candidate finding) {
+        Verdict own = file.verdicts().of(finding.id().cause(), finding.id().subject());
+        return own != null && own.state() == VerdictState.PENDING;
+    }
+
+    /** The members with this fact. They account for the conditions that the cause would explain. */
+    Stream<Candidate> observed(IncidentFact.Kind kind, String cause) {
+        return members(kind)
+                .filter(member -> !stopped.containsKey(member))
+                .sorted()
+                .map(member -> new CauseId(cause, member))
+                .map(id -> Candidate.observed(id, Basis.INFERENCE, check(id), explainedBy(id)));
+    }
+
+    /** The check for the cause, unless other witnesses show that the member runs or may be starting. */
+    private Step check(CauseId id) {
+        Verdict down = file.verdicts().of(Condition.MEMBER_DOWN, id.subject());
+        Step specific = down == null ? null : UnknownCause.firstStep(file, List.of(down), now);
+        if (specific != null && specific.remedy().startsWith(Cause.UNKNOWN + ".")) {
+            return specific;
+        }
+        Hypothesis hypothesis = proposal.hypothesis(id);
+        return hypothesis == null
+                ? Step.of(id.cause(), file.member(id.subject()))
+                : hypothesis.next().get();
+    }
+
+    Stream<Candidate> maintenance() {
+        boolean coversAll = published.stream().noneMatch(IncidentCondition::unplanned);
+        return proven(Cause.PLANNED_WORK)
+                .filter(each -> coversAll)
+                .map(each ->
+                        Candidate.observed(new CauseId(Cause.PLANNED_WORK, null), Basis.PROOF, each.step(), firing));
+    }
+
+    /** New writes make such a condition recover, but bring nothing back. */
+    Stream<Candidate> dataLost() {
+        return firing.stream()
+                .filter(verdict -> Condition.isLossOfData(verdict.condition()))
+                .map(verdict -> {
+                    CauseId id = new CauseId(verdict.condition(), verdict.subject());
+                    String remedy =
+                            file.runbook().remedies().containsKey(id.cause()) ? id.cause() : id.cause() + Runbook.FIRST;
+                    return Candidate.observed(id, Basis.CONDITION, Step.about(remedy, verdict), explainedBy(id));
+                });
+    }
+
+    /** All stopped members, if starting some of them restores service. */
+    Stream<Candidate> neededMembers() {
+        boolean needed = proven(Cause.MEMBER_STOPPED).anyMatch(each -> QuorumFacts.restoresService(each.step()));
+        return proven(Cause.MEMBER_STOPPED).filter(each -> needed);
+    }
+
+    Stream<Candidate> fenced() {
+        return stopped.entrySet().stream()
+                .map(each -> Candidate.observed(
+                        new CauseId(each.getValue(), each.getKey()),
+                        Basis.PROOF,
+                        Step.of(each.getValue() + Runbook.STOPPED, file.member(each.getKey())),
+                        Stream.of(each.getValue(), Cause.MEMBER_STOPPED)
+                                .flatMap(cause -> explainedBy(new CauseId(cause, each.getKey())).stream())
+                                .toList()));
+    }
+
+    /** Once the starts have ended, the member is running or stopped like any other. In an outage, two may be attempts to repair it. */
+    Stream<Candidate> crashLoops() {
+        return found(Condition.CRASH_LOOP.key())
+                .filter(each -> each.basis() == Basis.PROOF
+                        || ((each.isProven() || !isDown())
+                                && starts(each).stream().anyMatch(now.minus(Proposal.LOOP_PAUSE)::isBefore)));
+    }
+
+    /** The restarts that {@code crash-loop} counts for the finding's member, oldest first. */
+    List<Instant> starts(Candidate finding) {
+        Verdict loop = file.verdicts().of(Condition.CRASH_LOOP, finding.id().subject());
+        return loop == null ? List.of() : loop.timesUntil(now);
+    }
+
+    /** Why the member does not serve matters more than why it restarted, unless its runbook has a step for how it came back. */
+    Stream<Candidate> starting() {
+        return found(Cause.MEMBER_RESTARTED)
+                .filter(each -> !serves(each))
+                .map(each -> each.step().remedy().equals(Cause.MEMBER_RESTARTED)
+                        ? Candidate.observed(
+                                each.id(),
+                                each.basis(),
+                                Step.of(
+                                                "unknown.not-serving",
+                                                file.member(each.id().subject()))
+                                        .with("reason", "starting"),
+                                each.explained())
+                        : each);
+    }
+
+    /** Lost links that are too few or too recent to show the shape of a partition. */
+    Stream<Candidate> lostLinks() {
+        CauseId id = new CauseId(Cause.NETWORK_PARTITION, null);
+        return members(IncidentFact.Kind.LINK_DOWN)
+                .limit(1)
+                .map(member -> Candidate.observed(
+                        id, Basis.NONE, Step.of(Condition.PARTITION.key() + Runbook.FIRST), explainedBy(id)));
+    }
+
+    /** The members that respond but do not serve, each with the check for its reason and with the symptoms that its peers then show. */
+    Stream<Candidate> notServing() {
+        // A single member that serves again may drop out again, so its check stays.
+        boolean afterOutage = isDown()
+                || firing.stream().filter(Condition.MEMBER_NOT_SERVING::isOf).count() >= file.majority();
+        return firing.stream()
+                .filter(verdict -> Condition.MEMBER_NOT_SERVING.isOf(verdict) && !verdict.recovering())
+                .filter(verdict -> !afterOutage || !onlyLingers(verdict))
+                .map(verdict -> Candidate.observed(
+                        new CauseId(verdict.condition(), verdict.subject()),
+                        Basis.NONE,
+                        Step.about("unknown.not-serving", verdict),
+                        explainedBy(new CauseId(Cause.NETWORK_PARTITION, verdict.subject()))));
+    }
+
+    Stream<Candidate> noLeader() {
+        boolean booting = isDown() && file.state().service(now).reason() == Service.Reason.BOOTING;
+        if (!booting && !lacksLeader()) {
+            return Stream.empty();
+        }
+        String condition = (booting ? Condition.MEMBER_BOOTING : Condition.LEADER_ABSENT).key();
+        List<Verdict> explained = firing.stream()
+                .filter(verdict -> file.runbook().isShared(verdict.condition())
+                        || verdict.condition().equals(condition))
+                .toList();
+        return Stream.of(Candidate.observed(
+                new CauseId(condition, null), Basis.NONE, Step.of(condition + Runbook.FIRST), explained));
+    }
+
+    /** Each firing condition with its own remedy, or else with the check that separates its causes. */
+    Stream<Candidate> conditions() {
+        CauseGraph graph = new CauseGraph(file);
+        return firing.stream()
+                .filter(verdict -> !verdict.recovering() && !onlyLingers(verdict))
+                .sorted(Comparator.comparing((Verdict verdict) -> !(isDown() && graph.stopsService(verdict)))
+                        .thenComparing(graph.mostSevereFirst()))
+                .map(verdict -> {
+                    CauseId id = new CauseId(verdict.condition(), verdict.subject());
+                    return found(id.cause())
+                            .filter(own -> own.id().equals(id))
+                            .findFirst()
+                            .orElseGet(() -> Candidate.observed(
+                                    id,
+                                    Basis.NONE,
+                                    UnknownCause.firstStep(file, List.of(verdict), now),
+                                    List.of(verdict)));
+                });
+    }
+
+    /** These conditions stay for a while after what they state has ended. */
+    private boolean onlyLingers(Verdict verdict) {
+        String member = verdict.subject();
+        if (Condition.QUORUM_MARGIN.isOf(verdict)) {
+            return facts.stream().noneMatch(fact -> fact.kind() == IncidentFact.Kind.NO_MARGIN);
+        }
+        return (Condition.MEMBER_NOT_SERVING.isOf(verdict) || Condition.MEMBER_DOWN.isOf(verdict))
+                && member != null
+                && file.member(member) != null
+                && file.state().serving(member, now).serves();
+    }
+
+    Stream<Candidate> anything() {
+        String remedy = file.state().service(now).serves() ? "unknown.recovering" : Condition.CLUSTER_NOT_READY.key();
+        return Stream.of(Candidate.observed(new CauseId(Cause.UNKNOWN, null), Basis.NONE, Step.of(remedy), firing));
+    }
+
+    boolean isDown() {
+        return impact == null ? file.state().service(now).fails() : impact.service() == Impact.Service.NOT_SERVING;
+    }
+
+    private boolean lacksLeader() {
+        return isDown()
+                && file.plan().serviceNeeds().leader()
+                && !file.state().picture(now).leadership().exists();
+    }
+
+    private boolean serves(Candidate finding) {
+        return finding.subjects()
+                .allMatch(member -> file.state().serving(member, now).serves());
+    }
+
+    boolean votes(Candidate finding) {
+        MemberCase member = file.member(finding.id().subject());
+        return member == null || member.inCommittee();
+    }
+
+    /** A member without a vote can do that only through a condition that it explains. */
+    boolean canStopService(Candidate finding) {
+        CauseGraph graph = new CauseGraph(file);
+        return (votes(finding) && graph.canStopService(finding.id().cause()))
+                || finding.explained().stream().anyMatch(graph::stopsService);
+    }
+
+    boolean precedesStoppedMember(Candidate finding) {
+        return file.runbook().position(finding.id().cause()) < file.runbook().position(Cause.MEMBER_STOPPED);
+    }
+
+    static boolean wasRemoved(Candidate stopped) {
+        return stopped.step().remedy().equals("member-stopped.removed");
+    }
+
+    Stream<String> members(IncidentFact.Kind kind) {
+        return facts.stream().filter(fact -> fact.kind() == kind).flatMap(fact -> fact.members().stream());
+    }
+
+    private List<Verdict> explainedBy(CauseId id) {
+        CauseGraph graph = new CauseGraph(file);
+        return firing.stream()
+                .filter(verdict -> graph.explains(id.cause(), id.subject(), verdict, now))
+                .toList();
+    }
+}

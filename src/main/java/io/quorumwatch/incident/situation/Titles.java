@@ -1,0 +1,80 @@
+package io.quorumwatch.incident.situation;
+
+import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.Prose;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.incident.diagnosis.Candidate;
+import io.quorumwatch.incident.diagnosis.Candidate.Basis;
+import io.quorumwatch.incident.diagnosis.Candidate.Phase;
+import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.Headlines;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The title of a match, from the source that its row names. */
+record Titles(Scene scene, Match match) {
+
+    /** Returns null where the incident's facts state what is observed. */
+    @Nullable
+    String title() {
+        return switch (match.row().title()) {
+            case HEADLINE, HEADLINE_OR_GUESS -> isStated() ? headline() : null;
+            case OWN -> render("situation." + match.row().name());
+            case RESTARTS -> restarts();
+            case OBSERVED -> null;
+        };
+    }
+
+    @Nullable
+    String guess() {
+        boolean guesses = match.row().title() == Row.Title.HEADLINE_OR_GUESS && !isStated();
+        return guesses ? "A guess: " + headline() + "." : null;
+    }
+
+    /** A closed port alone does not show that a process has stopped, because a firewall or another listen address looks the same. */
+    private boolean isStated() {
+        Candidate first = match.findings().get(0);
+        if (first.is(Cause.MEMBER_STOPPED)
+                && scene.members(IncidentFact.Kind.REFUSING).toList().containsAll(match.subjects())
+                && !scene.members(IncidentFact.Kind.LOST_BY_PEERS).toList().containsAll(match.subjects())) {
+            return false;
+        }
+        return first.isProven()
+                || (first.basis() != Basis.NONE && (first.restatesCondition() || scene.isPending(first)));
+    }
+
+    private @Nullable String headline() {
+        Candidate first = match.findings().get(0);
+        return first.is(Condition.CRASH_LOOP.key())
+                ? restarts()
+                : render(headlines().keyOf(first, scene.file()));
+    }
+
+    /** For example, "m1 restarted twice in 6 minutes". Starts that fail before the member responds are not counted exactly. */
+    private @Nullable String restarts() {
+        List<Instant> starts = scene.starts(match.findings().get(0));
+        if (starts.size() < 2 || match.findings().size() > 1) {
+            return render(Condition.CRASH_LOOP.key());
+        }
+        long minutes =
+                Duration.between(starts.get(0), starts.get(starts.size() - 1)).toMinutes() + 1;
+        return Prose.list(match.subjects()) + " restarted " + (starts.size() == 2 ? "twice" : starts.size() + " times")
+                + " in " + (minutes == 1 ? "a minute" : minutes + " minutes");
+    }
+
+    private @Nullable String render(String key) {
+        return headlines()
+                .render(
+                        scene.file(),
+                        key,
+                        match.subjects(),
+                        match.findings().get(0).step().details(),
+                        Phase.PRESENT);
+    }
+
+    private Headlines headlines() {
+        return Headlines.of(scene.file().plan().catalogue());
+    }
+}

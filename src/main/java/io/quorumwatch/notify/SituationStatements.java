@@ -1,0 +1,127 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** What a person's message says of its situations. The statements follow from rows and actions, so that wording is never news. */
+final class SituationStatements {
+
+    private static final Set<Statement> OF_THE_STEP =
+            Set.of(Statement.FIRST_STEP, Statement.ACTION, Statement.DISRUPTIVE_STEP);
+
+    private SituationStatements() {}
+
+    /**
+     * Returns the statements.
+     *
+     * @param known those of the latest message
+     */
+    static Set<String> of(IncidentSummary summary, Set<String> known, ConditionLookup lookup) {
+        Set<String> keys = new HashSet<>();
+        List<Situation> situations = Situation.of(summary.incident());
+        List<IncidentCondition> notified =
+                summary.symptoms().stream().filter(IncidentCondition::unplanned).toList();
+        for (Situation each : situations) {
+            if (each.proven() && notified.stream().anyMatch(each::explains)) {
+                keys.add(Statement.CAUSE.key(each.cause()));
+                each.subjects().forEach(subject -> keys.add(Statement.MEMBER.key(subject)));
+            }
+            // A step is not withdrawn while any row still gives it.
+            disruptions(each).filter(known::contains).forEach(keys::add);
+        }
+        notified.stream()
+                .filter(condition -> situations.stream().noneMatch(each -> each.proven() && each.explains(condition)))
+                .forEach(condition -> keys.add(Statement.UNEXPLAINED.key(condition.condition())));
+        Situation leading = summary.leading();
+        ofStep(leading, known).forEach(keys::add);
+        // An agent before 0.6.0 does not mark its steps.
+        if (leading.firstStep() == null && leading.title() == null && lookup.mayBeDestructive(leading.next())) {
+            keys.add(Statement.DISRUPTIVE_STEP.key(leading.cause()));
+        }
+        summary.dataConditions().map(Statement.DATA::key).forEach(keys::add);
+        return keys;
+    }
+
+    private static Stream<String> ofStep(Situation leading, Set<String> known) {
+        FirstStep step = leading.firstStep();
+        String given = Statement.FIRST_STEP.key(leading.cause());
+        if (step == null && known.contains(given)) {
+            // A restarted agent withholds the step until it has seen its evidence again.
+            return known.stream().filter(SituationStatements::isOfStep);
+        }
+        // The steps of users and of older agents declare no actions, so that of each proven situation may be a new one.
+        Stream<String> actions = step == null || step.actions().isEmpty()
+                ? Stream.of(leading.cause()).filter(cause -> leading.proven())
+                : step.actions().stream()
+                        .filter(action -> action.kind() != Action.Kind.INSPECT && action.kind() != Action.Kind.WAIT)
+                        .flatMap(SituationStatements::describe);
+        return Stream.of(
+                        Stream.of(given).filter(key -> step != null),
+                        actions.map(Statement.ACTION::key),
+                        disruptions(leading).filter(key -> leading.disruptive()))
+                .flatMap(keys -> keys);
+    }
+
+    /** The disruptive steps that would restart the members which are down, or have just restarted. */
+    static Stream<String> carriedOut(Incident content) {
+        Instant recently = content.at().minus(NewsRule.CONFIRMATION);
+        return content.facts().stream()
+                .filter(fact -> fact.kind() == IncidentFact.Kind.REFUSING
+                        || (fact.kind() == IncidentFact.Kind.RESTARTED
+                                && fact.since() != null
+                                && fact.since().isAfter(recently)))
+                .flatMap(fact -> describe(Action.of(Action.Kind.RESTART, fact.members())))
+                .map(Statement.DISRUPTIVE_STEP::key);
+    }
+
+    /** Whether the statement asks to start a member whose restart an earlier message asked for. */
+    static boolean followsFromRestart(String key, List<String> earlier) {
+        String start = Statement.ACTION.key(describe(Action.Kind.START, List.of()));
+        return key.startsWith(start)
+                && earlier.contains(
+                        Statement.ACTION.key(describe(Action.Kind.RESTART, List.of())) + key.substring(start.length()));
+    }
+
+    /** Whether the key is about the step, and not about the cluster. */
+    static boolean isOfStep(String key) {
+        Statement kind = Statement.kindOf(key);
+        return kind != null && OF_THE_STEP.contains(kind);
+    }
+
+    /** The parts of the procedure that stop a member or lose writes, unless they are refused. */
+    private static Stream<String> disruptions(Situation situation) {
+        FirstStep step = situation.firstStep();
+        List<Action> actions = step == null
+                ? List.of()
+                : Stream.concat(step.actions().stream(), step.then().stream())
+                        .filter(action ->
+                                action.restarts() || action.kind() == Action.Kind.STOP || action.losesWrites())
+                        .toList();
+        Stream<String> parts = actions.isEmpty()
+                ? Stream.of(situation.cause() + " " + situation.subjects()).filter(key -> situation.disruptive())
+                : actions.stream().filter(action -> !action.refused()).flatMap(SituationStatements::describe);
+        return parts.map(Statement.DISRUPTIVE_STEP::key);
+    }
+
+    /** One for each member, so that what remains of an action is not new. */
+    private static Stream<String> describe(Action action) {
+        String what = describe(action.kind(), action.command() == null ? action.aspects() : action.command());
+        return action.members().isEmpty()
+                ? Stream.of(what)
+                : action.members().stream().map(member -> what + " " + member);
+    }
+
+    private static String describe(Action.Kind kind, Object what) {
+        return kind.word() + " " + what;
+    }
+}
