@@ -11,7 +11,6 @@ import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.desk.evidence.MissingEdges;
 import io.quorumwatch.incident.diagnosis.Candidate;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
@@ -88,9 +87,7 @@ public record Scene(
             return new CauseGraph(file).explains(finding.id().cause(), Condition.LEADER_ABSENT.key());
         }
         if (!isLikely(finding)
-                && file.committee().stream()
-                        .anyMatch(member -> member.history().isReconnecting(now)
-                                || member.resumedAfter(now.minus(MissingEdges.BONDS_AGAIN)))) {
+                && file.committee().stream().anyMatch(member -> member.history().isReconnecting(now))) {
             // The member that has just returned is the better explanation.
             return false;
         }

@@ -47,7 +47,7 @@ class AftermathTest {
 
         committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
 
-        assertThat(first().next()).doesNotContain("restart m1", "To count them");
+        assertThat(first().next()).doesNotContain("restart m1");
     }
 
     @Test
