@@ -2,6 +2,8 @@ package io.quorumwatch.lab;
 
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
+import io.quorumwatch.lab.recovery.RecoveryLab;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
 import io.quorumwatch.lab.testbed.Commands;
@@ -77,6 +79,9 @@ final class Lab implements Callable<Integer> {
     @Option(names = "--drills", description = "Follow the steps in the messages, and report whether clients recover")
     private boolean drills;
 
+    @Option(names = "--recovery", description = "Lose members for good, and paste the commands of the recovery plans")
+    private boolean recovery;
+
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
@@ -140,6 +145,15 @@ final class Lab implements Callable<Integer> {
                 require(AgentFaults.KINDS.containsAll(chosen), "the faults are " + AgentFaults.KINDS);
                 require(output != null && !Files.exists(output), "--agent-faults needs a new directory in --to");
                 return AgentLab.run(system, chosen, output.toAbsolutePath()) ? 0 : 1;
+            } else if (recovery) {
+                List<String> names =
+                        system.recoveries().stream().map(RecoveryDrill::name).toList();
+                require(!names.isEmpty() && (kinds == null || names.containsAll(kinds)), "the drills are " + names);
+                require(output != null && !Files.exists(output), "--recovery needs a new directory in --to");
+                List<RecoveryDrill> chosen = system.recoveries().stream()
+                        .filter(drill -> kinds == null || kinds.contains(drill.name()))
+                        .toList();
+                return new RecoveryLab(system, Trial::form, output.toAbsolutePath()).run(chosen) ? 0 : 1;
             } else if (drills) {
                 List<String> names = system.drills().stream().map(Drill::name).toList();
                 require(kinds == null || names.containsAll(kinds), "the drills are " + names);

@@ -2,6 +2,7 @@ package io.quorumwatch.lab;
 
 import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
 import io.quorumwatch.lab.score.Expectations;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Undo;
@@ -35,6 +36,11 @@ public interface SystemUnderTest extends Expectations {
 
     default List<Drill> drills() {
         return CommonDrills.ofMajority();
+    }
+
+    /** Its clusters must be {@link io.quorumwatch.lab.recovery.Recoverable} if it has any. */
+    default List<RecoveryDrill> recoveries() {
+        return List.of();
     }
 
     default int drillMembers() {

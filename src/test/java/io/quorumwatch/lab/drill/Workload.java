@@ -21,6 +21,7 @@ public final class Workload implements AutoCloseable {
     private final AtomicInteger numbers = new AtomicInteger();
     private final Set<Integer> acknowledged = ConcurrentHashMap.newKeySet();
     private final Undo writers;
+    private volatile boolean paused;
     private long servedAt;
     private long servedSince;
 
@@ -32,11 +33,26 @@ public final class Workload implements AutoCloseable {
     }
 
     private void write(Host member) {
+        if (paused) {
+            return;
+        }
         int number = numbers.incrementAndGet();
         if (cluster instanceof Records records ? records.create(member, number) : cluster.write(member, 1)) {
             acknowledged.add(number);
             served(Time.now());
         }
+    }
+
+    public void pause() {
+        paused = true;
+    }
+
+    public void resume() {
+        paused = false;
+    }
+
+    public Set<Integer> acknowledged() {
+        return Set.copyOf(acknowledged);
     }
 
     private synchronized void served(long now) {

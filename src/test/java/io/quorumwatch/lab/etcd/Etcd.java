@@ -8,6 +8,7 @@ import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
 import io.quorumwatch.lab.score.Scorer;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Testbed;
@@ -67,6 +68,11 @@ public final class Etcd implements SystemUnderTest {
                         "lossy",
                         (cluster, members) ->
                                 CommonDrills.inject("lossy", cluster, members.subList(1, 2), Aspect.NETWORK)));
+    }
+
+    @Override
+    public List<RecoveryDrill> recoveries() {
+        return EtcdRecoveries.all();
     }
 
     @Override

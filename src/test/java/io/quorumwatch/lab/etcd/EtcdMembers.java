@@ -2,7 +2,7 @@ package io.quorumwatch.lab.etcd;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.Resizable;
-import io.quorumwatch.lab.drill.Records;
+import io.quorumwatch.lab.recovery.Recoverable;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An etcd cluster with default timeouts, reached through its JSON gateway. */
-final class EtcdMembers implements Resizable, Records {
+final class EtcdMembers implements Resizable, Recoverable {
 
     static final int CLIENT_PORT = 2379;
 
@@ -40,6 +41,7 @@ final class EtcdMembers implements Resizable, Records {
     private final Testbed testbed;
     private final List<String> flags;
     private final @Nullable PeerCertificates certificates;
+    private boolean separateLogs;
 
     EtcdMembers(Path program, Testbed testbed, List<String> flags, boolean peerTls) {
         this.program = program;
@@ -99,9 +101,78 @@ final class EtcdMembers implements Resizable, Records {
                     "--cert-file=" + certificates().certificate(member),
                     "--key-file=" + certificates().key(member)));
         }
+        if (separateLogs) {
+            command.add("--wal-dir=" + walDirectory(member));
+        }
         command.addAll(flags);
         command.addAll(overrides);
         member.start(command);
+    }
+
+    @Override
+    public void separateLogs() {
+        separateLogs = true;
+    }
+
+    private Path walDirectory(Host member) {
+        return member.disk().resolve(separateLogs ? "wal" : "etcd/member/wal");
+    }
+
+    /** Each starts a cluster of its own, as an emptied kubeadm member does. */
+    @Override
+    public void startEmpty(Host member) {
+        start(member, List.of("--initial-cluster=" + member.name() + "=" + peerUrl(member)));
+    }
+
+    /** A member that has data ignores these settings. */
+    @Override
+    public void startForPlan(Host member, String printed) {
+        long logged = member.log().toFile().length();
+        start(
+                member,
+                printed.lines()
+                        .filter(line -> line.startsWith("ETCD_INITIAL_CLUSTER"))
+                        .map(line -> line.replace("ETCD_INITIAL_CLUSTER_STATE", "--initial-cluster-state")
+                                .replace("ETCD_INITIAL_CLUSTER", "--initial-cluster")
+                                .replace("\"", ""))
+                        .toList());
+        Time.require(
+                member.name() + " has read its data",
+                Duration.ofSeconds(30),
+                () -> !member.isRunning()
+                        || Commands.output("tail -c +%d '%s'", logged + 1, member.log())
+                                .matches("(?s).*(starting a new election|ready to serve).*"));
+    }
+
+    @Override
+    public Map<String, String> clients() {
+        Path directory = Path.of(System.getProperty("quorumwatch.programs", ""), "etcd-clients-lab");
+        return Map.of("etcdctl", "'" + directory + "/etcdctl'", "etcdutl", "'" + directory + "/etcdutl'");
+    }
+
+    @Override
+    public Map<String, String> shell(Host member) {
+        return Map.of(
+                "DATA_DIR", member.disk().resolve("etcd").toString(),
+                "WAL_DIR", walDirectory(member).toString(),
+                "SNAPSHOT", testbed.files() + "/backup.db",
+                "ETCDCTL_CACERT", testbed.files() + "/ca.crt",
+                "ETCDCTL_CERT", testbed.files() + "/client.crt",
+                "ETCDCTL_KEY", testbed.files() + "/client.key");
+    }
+
+    void backUp() {
+        etcdctl("snapshot save backup.db");
+    }
+
+    @Override
+    public boolean hasApplied(Host member, int number) {
+        return post(
+                        member,
+                        "/v3/kv/range",
+                        new JsonObject(key(number)).put("serializable", true).encode())
+                .filter(range -> range.has("kvs"))
+                .isPresent();
     }
 
     /** Whether the leader discards log entries soon after a snapshot. */

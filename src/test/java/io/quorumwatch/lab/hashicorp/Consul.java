@@ -9,6 +9,7 @@ import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.lab.drill.Defect;
 import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -22,6 +23,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -134,6 +136,11 @@ public final class Consul implements SystemUnderTest {
         return CommonDrills.ofMajority(
                 Drill.outage("one-by-one", Consul::killOneByOne),
                 Drill.degradation("emptied-server", Consul::emptyAServer));
+    }
+
+    @Override
+    public List<RecoveryDrill> recoveries() {
+        return List.of(RecoveryDrill.emptyReplacements("empty-replacements", scene -> {}), RecoveryDrill.TWO_OF_FIVE);
     }
 
     @Override
@@ -325,6 +332,32 @@ public final class Consul implements SystemUnderTest {
         @Override
         public boolean exists(Host member, int number) {
             return send(member, "GET /v1/kv/lab/record-" + number, "").ok();
+        }
+
+        @Override
+        public boolean votesWhenEmpty() {
+            return true;
+        }
+
+        @Override
+        public boolean hasApplied(Host member, int number) {
+            return send(member, "GET /v1/kv/lab/record-" + number + "?stale", "")
+                    .ok();
+        }
+
+        @Override
+        public Map<String, String> clients() {
+            return Map.of("consul", "'" + program + "'");
+        }
+
+        @Override
+        public Map<String, String> shell(Host member) {
+            return withTls(
+                    "CONSUL",
+                    Map.of(
+                            "DATA_DIR", member.disk() + "/data",
+                            "CONSUL_HTTP_ADDR", "https://" + member.address() + ":" + HTTP_PORT,
+                            "CONSUL_HTTP_TOKEN", MANAGEMENT_TOKEN));
         }
 
         @Override

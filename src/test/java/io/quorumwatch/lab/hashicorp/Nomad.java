@@ -8,6 +8,7 @@ import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
@@ -70,6 +72,11 @@ public final class Nomad implements SystemUnderTest {
     @Override
     public List<Drill> drills() {
         return CommonDrills.ofMajority(Drill.degradation("every-leader-crashes", CommonDrills::crashEveryLeader));
+    }
+
+    @Override
+    public List<RecoveryDrill> recoveries() {
+        return List.of(RecoveryDrill.emptyReplacements("empty-replacements", scene -> {}), RecoveryDrill.TWO_OF_FIVE);
     }
 
     @Override
@@ -240,6 +247,32 @@ public final class Nomad implements SystemUnderTest {
         @Override
         public boolean exists(Host member, int number) {
             return send(member, "GET /v1/var/lab/record-" + number, "").ok();
+        }
+
+        @Override
+        public boolean votesWhenEmpty() {
+            return true;
+        }
+
+        @Override
+        public boolean hasApplied(Host member, int number) {
+            return send(member, "GET /v1/var/lab/record-" + number + "?stale", "")
+                    .ok();
+        }
+
+        @Override
+        public Map<String, String> clients() {
+            return Map.of("nomad", "'" + program + "'");
+        }
+
+        @Override
+        public Map<String, String> shell(Host member) {
+            return withTls(
+                    "NOMAD",
+                    Map.of(
+                            "DATA_DIR", member.disk() + "/data/server",
+                            "NOMAD_ADDR", "https://" + member.address() + ":" + HTTP_PORT,
+                            "NOMAD_TOKEN", MANAGEMENT_TOKEN));
         }
 
         @Override

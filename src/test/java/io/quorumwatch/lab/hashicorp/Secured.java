@@ -1,7 +1,6 @@
 package io.quorumwatch.lab.hashicorp;
 
-import io.quorumwatch.lab.Cluster;
-import io.quorumwatch.lab.drill.Records;
+import io.quorumwatch.lab.recovery.Recoverable;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Undo;
@@ -10,11 +9,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What the three systems share: a token file for the agent, and mutual TLS in a secure testbed. */
-interface Secured extends Cluster, Records {
+interface Secured extends Recoverable {
 
     default String scheme() {
         return testbed().isSecure() ? "https" : "http";
@@ -28,6 +29,15 @@ interface Secured extends Cluster, Records {
         var certificates = testbed().certificates(dnsNames);
         member.useTls(port, certificates);
         return template.formatted(certificates.authority(), certificates.certificate(member), certificates.key(member));
+    }
+
+    /** These variables, and the client's TLS settings under their usual names. */
+    default Map<String, String> withTls(String prefix, Map<String, String> variables) {
+        Map<String, String> all = new HashMap<>(variables);
+        all.put(prefix + "_CACERT", testbed().files() + "/ca.crt");
+        all.put(prefix + "_CLIENT_CERT", testbed().files() + "/client.crt");
+        all.put(prefix + "_CLIENT_KEY", testbed().files() + "/client.key");
+        return all;
     }
 
     default Path tokenFile() {

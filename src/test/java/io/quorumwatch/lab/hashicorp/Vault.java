@@ -9,6 +9,7 @@ import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.lab.drill.Defect;
 import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.PeerCertificates;
 import io.quorumwatch.lab.testbed.Testbed;
@@ -59,6 +60,16 @@ public final class Vault implements SystemUnderTest {
         return CommonDrills.ofMajority(
                 Drill.outage("sealed-standbys", Vault::sealStandbys),
                 Drill.outage("incomplete-chain", Vault::omitIntermediate));
+    }
+
+    @Override
+    public List<RecoveryDrill> recoveries() {
+        return List.of(
+                RecoveryDrill.emptyReplacements("sealed-survivor", scene -> {
+                    Undo unused = ((VaultNodes) scene.cluster())
+                            .restartSealed(scene.members().get(2));
+                }),
+                RecoveryDrill.TWO_OF_FIVE);
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -32,6 +33,7 @@ final class VaultNodes implements Secured {
     private final boolean agentHasToken;
     private final Set<Host> toUnseal = ConcurrentHashMap.newKeySet();
     private Undo unsealing = Undo.NOTHING;
+    private volatile String unsealKey = "";
     private volatile String token = "";
     private volatile String clientToken = "";
 
@@ -112,7 +114,8 @@ final class VaultNodes implements Secured {
                         first, API_PORT, SETUP, "PUT /v1/sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}")
                 .json();
         token = secrets.path("root_token").asText();
-        String key = "{\"key\":\"" + secrets.at("/keys/0").asText() + "\"}";
+        unsealKey = secrets.at("/keys/0").asText();
+        String key = "{\"key\":\"" + unsealKey + "\"}";
         unsealing = Time.repeat(
                 Duration.ofSeconds(1),
                 () -> toUnseal.removeIf(member -> !send(member, "PUT /v1/sys/unseal", key)
@@ -222,6 +225,39 @@ final class VaultNodes implements Secured {
     @Override
     public String configuration(Host member) {
         return "{name: %s, metrics: '%s://%s:%d'}".formatted(member.name(), scheme(), member.address(), API_PORT);
+    }
+
+    @Override
+    public void startForPlan(Host member, String printed) {
+        startSealed(member);
+    }
+
+    @Override
+    public void startEmpty(Host member) {
+        startSealed(member);
+    }
+
+    @Override
+    public String input(String step) {
+        return step.equals("unseal") ? unsealKey + "\n" : "";
+    }
+
+    @Override
+    public Map<String, String> clients() {
+        return Map.of("vault", "'" + program + "'");
+    }
+
+    @Override
+    public Map<String, String> shell(Host member) {
+        return withTls(
+                "VAULT",
+                Map.of(
+                        "DATA_DIR",
+                        member.disk().toString(),
+                        "VAULT_ADDR",
+                        "https://" + member.address() + ":" + API_PORT,
+                        "VAULT_TOKEN",
+                        token));
     }
 
     Undo stepDown(Host leader) {

@@ -11,6 +11,7 @@ import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
 import io.quorumwatch.lab.drill.Defect;
 import io.quorumwatch.lab.drill.Drill;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
 import io.quorumwatch.lab.score.Scorer;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
@@ -133,6 +134,11 @@ public final class Patroni implements SystemUnderTest {
                                 Aspect.PROCESS))),
                 Drill.outage(
                         "no-successor", (cluster, members) -> ((PatroniNodes) cluster).loseLaggedPrimary(members)));
+    }
+
+    @Override
+    public List<RecoveryDrill> recoveries() {
+        return PatroniRecoveries.all();
     }
 
     @Override

@@ -1,8 +1,7 @@
 package io.quorumwatch.lab.patroni;
 
-import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.drill.Defect;
-import io.quorumwatch.lab.drill.Records;
+import io.quorumwatch.lab.recovery.Recoverable;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -21,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Patroni nodes with one etcd on a host of its own. */
-final class PatroniNodes implements Cluster, Records {
+final class PatroniNodes implements Recoverable {
 
     enum Mode {
         ASYNCHRONOUS,
@@ -77,6 +76,42 @@ final class PatroniNodes implements Cluster, Records {
             testbed.hosts().forEach(host -> host.useTls(API_PORT, testbed.certificates()));
         }
         store = testbed.addService();
+        startStore();
+    }
+
+    @Override
+    public void startService(String step) {
+        if (step.equals("start-dcs")) {
+            startStore();
+        }
+    }
+
+    @Override
+    public Map<String, String> clients() {
+        return Map.of(
+                "patronictl",
+                "'%s' -c 'from patroni.ctl import ctl; ctl()'".formatted(environment.resolve("bin/python")));
+    }
+
+    @Override
+    public Map<String, String> shell(Host member) {
+        return Map.of(
+                "DATA_DIR",
+                member.disk() + "/data",
+                "PATRONICTL_CONFIG_FILE",
+                member.disk() + "/patroni.yaml",
+                "PGHOST",
+                member.address(),
+                "PGUSER",
+                "replicator");
+    }
+
+    @Override
+    public boolean hasApplied(Host member, int number) {
+        return exists(member, number);
+    }
+
+    private void startStore() {
         String url = "http://" + store.address() + ":2379";
         store.start(List.of(
                 environment.resolveSibling("etcd-lab").toString(),

@@ -1,7 +1,6 @@
 package io.quorumwatch.lab.zookeeper;
 
-import io.quorumwatch.lab.Cluster;
-import io.quorumwatch.lab.drill.Records;
+import io.quorumwatch.lab.recovery.Recoverable;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Http;
@@ -14,12 +13,13 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.SocketFactory;
 
 /** A ZooKeeper ensemble as a default installation runs it: with the AdminServer, and without a metrics provider. */
-final class Ensemble implements Cluster, Records {
+final class Ensemble implements Recoverable {
 
     static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
@@ -32,6 +32,7 @@ final class Ensemble implements Cluster, Records {
     private final Path jars;
     private final Testbed testbed;
     private final boolean reconfigurable;
+    private boolean separateLogs;
 
     Ensemble(Path jars, Testbed testbed, boolean reconfigurable) {
         this.reconfigurable = reconfigurable;
@@ -46,19 +47,49 @@ final class Ensemble implements Cluster, Records {
 
     @Override
     public void start(Host member) {
+        member.write("myid", id(member) + "\n");
+        startForPlan(member, "");
+    }
+
+    @Override
+    public void separateLogs() {
+        separateLogs = true;
+    }
+
+    private Path logDirectory(Host member) {
+        return separateLogs ? member.disk().resolve("log") : member.disk();
+    }
+
+    @Override
+    public Map<String, String> clients() {
+        return Map.of();
+    }
+
+    @Override
+    public Map<String, String> shell(Host member) {
+        return Map.of(
+                "DATA_DIR", member.disk().toString(),
+                "LOG_DIR", logDirectory(member).toString(),
+                "CURL_TLS",
+                        "--cacert %1$s/ca.crt --cert %1$s/client.crt --key %1$s/client.key".formatted(testbed.files()));
+    }
+
+    @Override
+    public void startForPlan(Host member, String printed) {
         String servers = testbed.hosts().stream()
                 .map(host -> "server.%d=%s:%d:%d\n".formatted(id(host), host.address(), QUORUM_PORT, ELECTION_PORT))
                 .collect(Collectors.joining());
-        Path dataDirectory = member.write("myid", id(member) + "\n").getParent();
         Path configuration = member.write("zoo.cfg", """
                 tickTime=2000
                 initLimit=10
                 syncLimit=5
                 dataDir=%s
+                dataLogDir=%s
                 %s
                 reconfigEnabled=%b
                 %s""".formatted(
-                        dataDirectory,
+                        member.disk(),
+                        logDirectory(member),
                         testbed.isSecure() ? secure(member) : "clientPort=" + CLIENT_PORT,
                         reconfigurable,
                         servers));

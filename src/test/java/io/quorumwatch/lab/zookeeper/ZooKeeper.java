@@ -5,6 +5,7 @@ import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.recovery.RecoveryDrill;
 import io.quorumwatch.lab.testbed.Testbed;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +38,11 @@ public final class ZooKeeper implements SystemUnderTest {
         Fault.Injector transfer = CommonFaults.each((cluster, leader) -> ((Ensemble) cluster).moveQuorumPort(leader));
         return Stream.concat(Scenarios.standard(transfer).stream(), Scenarios.further().stream())
                 .toList();
+    }
+
+    @Override
+    public List<RecoveryDrill> recoveries() {
+        return List.of(RecoveryDrill.EMPTY_MAJORITY, RecoveryDrill.TWO_OF_FIVE);
     }
 
     @Override

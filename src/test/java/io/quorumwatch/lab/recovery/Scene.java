@@ -1,0 +1,227 @@
+package io.quorumwatch.lab.recovery;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.lab.drill.Workload;
+import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Time;
+import io.quorumwatch.lab.testbed.Undo;
+import io.quorumwatch.testing.CanIgnoreReturnValue;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What a drill can do: lose members under writes, request plans, follow them and check that the records are still there. */
+public final class Scene implements AutoCloseable {
+
+    private static final Duration BASELINE = Duration.ofSeconds(12);
+    private static final Duration PATIENCE = Duration.ofSeconds(70);
+    private static final Duration REPLICATION = Duration.ofSeconds(2);
+
+    private final Recoverable cluster;
+    private final RecoveryAgent agent;
+    private final Paster paster;
+    private final Consumer<String> log;
+    private final Workload workload;
+    private final List<JsonNode> followed = new ArrayList<>();
+
+    /** The records that must be there in the end. */
+    private final Set<Integer> required = new HashSet<>();
+
+    /** Those that only lost members or empty replacements are known to have had. */
+    private final Set<Integer> excused = new HashSet<>();
+
+    private List<Host> members = List.of();
+    private Undo untilFenced = Undo.NOTHING;
+
+    Scene(Recoverable cluster, RecoveryAgent agent, Consumer<String> log) {
+        this.cluster = cluster;
+        this.agent = agent;
+        this.log = log;
+        paster = new Paster(cluster, log);
+        workload = new Workload(cluster);
+    }
+
+    public Recoverable cluster() {
+        return cluster;
+    }
+
+    /** As of the last {@link #awaitHealthy}: the leader, and then the others by name. */
+    public List<Host> members() {
+        return members;
+    }
+
+    public void awaitHealthy() {
+        long since = Time.now();
+        Time.require(
+                "the cluster is healthy",
+                PATIENCE,
+                () -> Time.now() - since > BASELINE.toMillis()
+                        && workload.isServedFor(BASELINE)
+                        && agent.plan("").path("reason").asText().equals("nothing-lost"));
+        Host leader = cluster.leader().orElseThrow();
+        members = Stream.concat(Stream.of(leader), cluster.testbed().others(List.of(leader)).stream())
+                .toList();
+        log.accept(leader.name() + " leads");
+    }
+
+    /** Cuts the member off from replication, and returns when it has missed some writes. */
+    public Undo lag(Host member) {
+        Undo cut = cluster.testbed().blockProtocols(member, cluster.peerPort());
+        int before = workload.acknowledged().size();
+        Time.require(
+                "the others accept writes",
+                PATIENCE,
+                () -> workload.acknowledged().size() >= before + 8);
+        return cut;
+    }
+
+    /** Requires every write so far, and gives them time to reach the connected members. */
+    public void requireWrites() {
+        workload.acknowledged().stream()
+                .filter(number -> !excused.contains(number))
+                .forEach(required::add);
+        Time.sleep(REPLICATION);
+    }
+
+    /** Kills the members under writes, and erases their disks. */
+    public void lose(List<Host> lost) {
+        requireWrites();
+        erase(lost);
+    }
+
+    /** Like {@link #lose}, but requires only the later writes that a survivor shows. */
+    public void erase(List<Host> lost) {
+        lost.parallelStream().forEach(Host::kill);
+        lost.forEach(Host::wipeDisk);
+        log.accept("lost " + lost.stream().map(Host::name).toList());
+        if (lost.size() * 2 < members.size() && !lost.contains(members.get(0))) {
+            return;
+        }
+        workload.pause();
+        for (int number : workload.acknowledged()) {
+            if (!required.contains(number) && !excused.contains(number)) {
+                boolean applied = cluster.testbed().others(lost).stream()
+                        .anyMatch(survivor -> cluster.hasApplied(survivor, number));
+                (applied ? required : excused).add(number);
+            }
+        }
+    }
+
+    /** Starts replacements, and checks that the agent takes none for a survivor. Stops those that it cannot read, as its refusal says. */
+    public void startEmpty(List<Host> lost) {
+        if (cluster.votesWhenEmpty()) {
+            untilFenced = cluster.testbed().drop(lost, cluster.testbed().others(lost), 100);
+        }
+        lost.forEach(cluster::startEmpty);
+        expectRefusal("empty-member|undeclared", "");
+        Time.sleep(Duration.ofSeconds(10));
+        expectRefusal("empty-member|undeclared", "");
+        if (await("lost-majority|may-hold-data", option("lost", lost))
+                .path("refused")
+                .asBoolean()) {
+            lost.forEach(Host::kill);
+        }
+    }
+
+    public void restartAgent() {
+        agent.restart();
+    }
+
+    /** An option of the command, with the agent's names of these members. */
+    public String option(String name, List<Host> hosts) {
+        return " --" + name + "=" + hosts.stream().map(RecoveryAgent::nameOf).collect(Collectors.joining(","));
+    }
+
+    /** The reason is a regular expression. */
+    public void expectRefusal(String reason, String options) {
+        if (!await(reason, options).path("refused").asBoolean()) {
+            throw new IllegalStateException("no refusal");
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private JsonNode await(String reason, String options) {
+        AtomicReference<JsonNode> plan = new AtomicReference<>();
+        AtomicReference<String> logged = new AtomicReference<>("");
+        Time.require("recover" + options + " gives " + reason, PATIENCE, () -> {
+            plan.set(agent.plan(options));
+            String line = "recover" + options + ": " + plan.get().path("reason").asText() + ". "
+                    + plan.get().path("message").asText();
+            if (!line.equals(logged.getAndSet(line))) {
+                log.accept(line);
+            }
+            return plan.get().path("reason").asText().matches(reason);
+        });
+        return plan.get();
+    }
+
+    /** Follows the plan to its end, and returns what each member's last command printed. */
+    @CanIgnoreReturnValue
+    public Map<Host, String> follow(String reason, String options) {
+        await(reason, options);
+        // A dead leader's last packets can still reach a member that was cut off, which then reports a leader again.
+        Time.sleep(Duration.ofSeconds(5));
+        JsonNode plan = await(reason, options);
+        String printed = agent.print(options);
+        log.accept("\n" + printed);
+        if (plan.path("steps").isEmpty()) {
+            throw new IllegalStateException("the plan has no steps");
+        }
+        paster.begin();
+        for (JsonNode step : plan.path("steps")) {
+            if (step.has("command")
+                    && printed.lines()
+                            .map(String::strip)
+                            .noneMatch(step.path("command").asText()::equals)) {
+                throw new IllegalStateException("the command line did not print " + step.path("command"));
+            }
+            paster.carryOut(step);
+            if (step.path("key").asText().equals("fence") && !reason.equals("find-newest")) {
+                untilFenced.close();
+                untilFenced = Undo.NOTHING;
+                workload.resume();
+            }
+        }
+        followed.add(plan);
+        return paster.lastOutputs();
+    }
+
+    /** Checks that every member takes writes and votes, and that no required record is missing. Returns a row of the report. */
+    String verify() {
+        List<Host> hosts = cluster.testbed().hosts();
+        Time.require("every member serves", PATIENCE, () -> hosts.stream().allMatch(host -> cluster.write(host, 1)));
+        await("nothing-lost", "");
+        Time.require("the agent sees the full size", PATIENCE, () -> agent.isHealthyWith(hosts.size()));
+        requireWrites();
+        workload.pause();
+        Set<Integer> missing = new HashSet<>(workload.acknowledged());
+        Host leader = cluster.leader().orElseThrow();
+        for (int attempt = 0; attempt < 2; attempt++) {
+            missing.removeAll(missing.parallelStream()
+                    .filter(number -> cluster.exists(leader, number))
+                    .toList());
+        }
+        List<Integer> violations =
+                missing.stream().filter(required::contains).sorted().toList();
+        if (!violations.isEmpty()) {
+            throw new IllegalStateException("records that a survivor had are missing: " + violations);
+        }
+        return required.size() + " | " + missing.size();
+    }
+
+    List<JsonNode> followed() {
+        return followed;
+    }
+
+    @Override
+    public void close() {
+        workload.close();
+    }
+}
