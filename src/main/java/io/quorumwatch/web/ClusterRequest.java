@@ -17,6 +17,7 @@ record ClusterRequest(String cluster, Part part, MultiMap query) {
         MESSAGES("/messages"),
         COMPONENTS("/components"),
         RESTART_ADVICE("/safe-to-restart"),
+        RECOVERY("/recovery"),
         /** The only one that changes something, so it is never served by GET. */
         RESERVATION("/reservations/:member");
 

@@ -16,6 +16,7 @@ final class LocalClusters {
     private final ClusterDirectory directory;
     private final DetailRoutes details;
     private final RestartRoute restarts;
+    private final RecoveryRoute recovery;
 
     LocalClusters(Vertx vertx, WebSources sources, AgentClock clock) {
         this.vertx = vertx;
@@ -24,6 +25,7 @@ final class LocalClusters {
         directory = new ClusterDirectory(sources);
         details = new DetailRoutes(sources.details());
         restarts = new RestartRoute(vertx, sources, clock);
+        recovery = new RecoveryRoute(vertx, sources, clock);
     }
 
     /** Fails if this agent does not watch the cluster. */
@@ -39,6 +41,7 @@ final class LocalClusters {
             case CHARTS -> ok(request, () -> ChartsJson.of(sources.history(), cluster, clock.wall()));
             case MESSAGES -> ApiWorker.of(vertx).build(() -> details.messages(cluster, request.query()));
             case COMPONENTS -> ApiWorker.of(vertx).build(() -> details.components(cluster, request.query()));
+            case RECOVERY -> recovery.respond(request);
             // A cluster that is handed over during the check must not be reported as unknown.
             case RESTART_ADVICE, RESERVATION ->
                 restarts.respond(request)

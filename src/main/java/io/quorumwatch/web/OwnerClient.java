@@ -65,6 +65,7 @@ final class OwnerClient {
         }
         inFlight++;
         boolean scrapes = request.part() == ClusterRequest.Part.RESTART_ADVICE
+                || request.part() == ClusterRequest.Part.RECOVERY
                 || request.part() == ClusterRequest.Part.RESERVATION;
         Duration timeout = scrapes ? left : ATTEMPT_TIMEOUT;
         return fleet.transport()

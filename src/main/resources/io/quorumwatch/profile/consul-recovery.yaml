@@ -16,7 +16,7 @@ recovery:
       steps: [client, replace-peers]
     lost-majority:
       summary: Make {survivors} the whole cluster with peers.json, and then add new servers.
-      links: {Consul's procedure: "https://developer.hashicorp.com/consul/docs/manage/disaster-recovery"}
+      links: {Consul's procedure: "https://developer.hashicorp.com/consul/tutorials/operate-consul/recovery-outage"}
       by-election: true
       max-survivors: 2
       steps: [client, peers-json]
@@ -30,6 +30,16 @@ recovery:
         On each host, point the consul command at the local server, with a management token (CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN and the TLS
         variables).
     remove-peer:
+      at-source: true
       text: On {source}, remove {member} by its id, unless autopilot has done so.
       run: >-
         peers=$(consul operator raft list-peers) && case $peers in *{id}*) consul operator raft remove-peer -id={id};; esac
+    grow: {for: lost, steps: [release-name, set-aside, join, await-voter]}
+    # While the catalog has the old node as healthy, a new one with another id cannot register under its name.
+    release-name:
+      at-source: true
+      repeat: true
+      text: On {source}, free the name of {member} in the catalog. That can take a minute.
+      run: >-
+        nodes=$(consul catalog nodes) &&
+        if echo "$nodes" | awk -v name={name} '$1 == name' | grep .; then consul force-leave -prune {name}; false; fi

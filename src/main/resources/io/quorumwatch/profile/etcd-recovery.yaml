@@ -117,27 +117,31 @@ recovery:
       run: ETCDCTL_ENDPOINTS={url} etcdctl endpoint health
     remove-members: {for: lost, if: listed, steps: [remove-member]}
     remove-member:
-      text: Remove {member} by its id.
+      at-source: true
+      text: On {source}, remove {member} by its id.
       run: ETCDCTL_ENDPOINTS={source.url} etcdctl member remove {id}
     # A new voter that fails to start can cost the quorum, and a learner cannot.
     add-lost: {for: lost, steps: &add [add-learner, set-aside, start-learner, promote]}
     add-rest: {for: rest, steps: *add}
     add-learner:
+      at-source: true
       repeat: true
-      text: Add {member} as a learner. If its new host has another peer URL, use that here and when you promote it.
+      text: On {source}, add {member} as a learner. If its new host has another peer URL, use that here and when you promote it.
       run: ETCDCTL_ENDPOINTS={source.url} etcdctl member add {name} --learner --peer-urls={address}
     start-learner:
       do: start
       text: Start {member} with the ETCD_INITIAL_CLUSTER and ETCD_INITIAL_CLUSTER_STATE that were printed, in place of its own.
     promote:
+      at-source: true
       repeat: true
-      text: Make {member} a voter.
+      text: On {source}, make {member} a voter.
       run: >-
         (export ETCDCTL_ENDPOINTS={source.url};
         etcdctl member promote "$(etcdctl member list | awk -F', ' -v url={address} '$4 == url { print $1 }')")
     check:
+      at-source: true
       repeat: true
-      text: Check that every member serves.
+      text: On {source}, check that every member serves.
       run: ETCDCTL_ENDPOINTS={source.url} etcdctl endpoint health --cluster
     restart-clients:
       text: Restart clients that cache what they read, such as Kubernetes' API servers, controllers and kubelets.

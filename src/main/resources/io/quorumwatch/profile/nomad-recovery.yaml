@@ -28,6 +28,7 @@ recovery:
     client:
       text: On each host, point the nomad command at the local server, with a management token (NOMAD_ADDR, NOMAD_TOKEN and the TLS variables).
     remove-peer:
+      at-source: true
       text: On {source}, remove {member} by its id, unless autopilot has done so.
       run: >-
         peers=$(nomad operator raft list-peers) && case $peers in *{id}*) nomad operator raft remove-peer -peer-id={id};; esac

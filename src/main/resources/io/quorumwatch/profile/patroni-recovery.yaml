@@ -1,5 +1,5 @@
 recovery:
-  data: {position: [commit-index], name: WAL position, unit: bytes, history: term, scrapes-client-url: true}
+  data: {position: [commit-index], name: WAL position, unit: bytes, history: term, lock: locked, scrapes-client-url: true}
 
   variables:
     DATA_DIR: the node's postgresql.data_dir
@@ -20,8 +20,8 @@ recovery:
       steps: [client, hold, fence, stop-source, stop-others, copy-data, start-dcs, start-source, await-primary, start-others, grow, release]
     find-newest:
       summary: >-
-        Start PostgreSQL on every survivor, and compare their timelines and positions with `patronictl list`. If the timelines have forked,
-        each side has writes that the other lacks. Then run this command again, with the node to keep in --from.
+        Start PostgreSQL on every survivor, and ask again in a minute. If that changes nothing, compare the timeline and xlog that each
+        node's REST API shows at /patroni, and name the one to keep with --from. After a fork, each timeline has writes that the other lacks.
       links: *failover
     no-survivor:
       summary: Fence the old nodes, remove the cluster from the DCS, and bootstrap a node from your backup.
@@ -75,7 +75,8 @@ recovery:
       do: start
       text: Start Patroni on {member}, with its name {name}.
     await-replica:
+      at-source: true
       repeat: true
-      text: Check that {member} streams before you continue.
+      text: On {source}, check that {member} streams before you continue.
       run: >-
         patronictl list --format tsv | awk -F'\t' -v name={name} '$2 == name' | grep -w streaming

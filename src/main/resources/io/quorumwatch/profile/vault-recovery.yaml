@@ -50,6 +50,7 @@ recovery:
       text: On {member}, enter an unseal key. Skip this with auto-unseal.
       run: vault operator unseal && vault status
     remove-peer:
+      at-source: true
       text: On {source}, remove {member} by its id.
       run: vault operator raft remove-peer {id}
     set-aside:

@@ -271,6 +271,28 @@ paths:
         "400": {$ref: "#/components/responses/Refusal"}
         "404": {$ref: "#/components/responses/Refusal"}
         "503": {$ref: "#/components/responses/NoOwner"}
+  /api/v1/clusters/{cluster}/recovery:
+    get:
+      tags: [clusters]
+      summary: Plan the recovery from lost members
+      description: Scrapes the cluster, and returns a plan or the reason why there is none. It changes nothing.
+      parameters:
+        - {$ref: "#/components/parameters/cluster"}
+        - {name: lost, in: query, description: "Members whose data is gone for good, separated by commas.", schema: {type: string}}
+        - {name: intact, in: query, description: Survivors that have their data but cannot respond., schema: {type: string}}
+        - {name: from, in: query, description: The member to continue from., schema: {type: string}}
+        - {name: lost-dcs, in: query, description: Patroni's DCS has lost its data., schema: {type: boolean}}
+        - {name: unmanaged, in: query, description: Give steps although the members are pods or use grpc-port., schema: {type: boolean}}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: The plan. The status is 200 even if `refused` is true.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/RecoveryPlan"}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/NoOwner"}
   /api/v1/clusters/{cluster}/backup:
     post:
       tags: [clusters]
@@ -1401,6 +1423,41 @@ components:
         reason: {type: string}
         evidence: {type: object}
         summary: {type: string, description: What the condition means. HTTP API only.}
+    RecoveryPlan:
+      type: object
+      required: [cluster, generated_at, refused, reason, message, facts, links, variables, steps]
+      properties:
+        cluster: {type: string}
+        generated_at: {type: string, format: date-time}
+        refused: {type: boolean}
+        reason:
+          description: The case that the plan is for, or from `not-scraped` on, why it is refused.
+          enum: [replace, lost-majority, lost-primary, lost-dcs, no-survivor, find-newest, not-scraped, not-lost, may-hold-data, empty-member,
+                 undeclared, unknown-voters, has-leader, majority-survives, primary-survives, dcs-down, dcs-works, not-newest, nothing-lost,
+                 no-plan]
+        message: {type: string}
+        missing: {type: array, items: {type: string}, description: "The members that do not respond, or respond without the cluster's data."}
+        facts: {type: array, items: {type: string}, description: What the plan keeps and may lose.}
+        links:
+          type: array
+          items: {type: object, required: [title, url], properties: {title: {type: string}, url: {type: string}}}
+        variables:
+          type: array
+          description: The shell variables that the commands need.
+          items: {type: object, required: [name, description], properties: {name: {type: string}, description: {type: string}}}
+        steps:
+          type: array
+          description: Empty for a refusal, and where only the links apply.
+          items:
+            type: object
+            required: [key, text, members, repeat]
+            properties:
+              key: {type: string}
+              text: {type: string}
+              members: {type: array, items: {type: string}, description: On whose hosts the step is carried out.}
+              action: {enum: [start, stop]}
+              command: {type: string, description: For a POSIX shell.}
+              repeat: {type: boolean, description: Whether the command may fail until the cluster is ready for it.}
     RestartAdvice:
       type: object
       required: [cluster, member, safe, reason, blocking, failure_tolerance, voters, majority, remaining, leads, generated_at]

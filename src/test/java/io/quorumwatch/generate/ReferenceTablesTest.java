@@ -292,8 +292,12 @@ class ReferenceTablesTest {
     @Test
     void theManualNamesEveryKeyThatAProfileParserAccepts() throws IOException {
         Set<String> named = new HashSet<>();
-        for (String page :
-                List.of("extending/profiles", "extending/json-profiles", "extending/runbooks", "extending/questions")) {
+        for (String page : List.of(
+                "extending/profiles",
+                "extending/json-profiles",
+                "extending/runbooks",
+                "extending/questions",
+                "extending/recovery-plans")) {
             matches("`+([^`]+)`+", Files.readString(Path.of("src/docs", page + ".md")))
                     .flatMap(code -> matches("([a-z-]+)", code))
                     .forEach(named::add);

@@ -242,6 +242,18 @@ class ClusterRoutesVertxTest {
         assertThat(site.json(path + "?member=server-9").getString("remedy")).contains("server-1");
     }
 
+    @Test
+    void refusesARecoveryWithoutAPlanAndRejectsContradictions() throws Exception {
+        String path = "/api/v1/clusters/acme/recovery";
+        JsonObject refusal = site.json(path + "?lost=server-2,server-3");
+
+        assertThat(refusal.getBoolean("refused")).isTrue();
+        assertThat(refusal.getString("reason")).isEqualTo("no-plan");
+        assertThat(site.get(path + "?lots=server-2").statusCode()).isEqualTo(400);
+        assertThat(site.get(path + "?lost=server-2&intact=server-2").statusCode())
+                .isEqualTo(400);
+    }
+
     private void show() {
         TreeMap<String, ClusterSnapshot> all = new TreeMap<>();
         all.put("acme", ledger.snapshot(site.clock.wall()));

@@ -68,6 +68,7 @@ public record RecoveryBook(
      * @param neverFalls whether any fall of the position proves that the data is gone
      * @param history a signal that must be equal for two positions to be comparable
      * @param present a signal that says whether a member without a position has data
+     * @param lock a signal that says whether the leader's lock is held, which counts as a leader
      * @param minorityLeads whether a member can lead without a majority
      * @param identityIsId whether a member's identity is also its id in a change of membership
      * @param scrapesClientUrl whether a member's scrape URL is also that of its API
@@ -79,6 +80,7 @@ public record RecoveryBook(
             boolean neverFalls,
             @Nullable String history,
             @Nullable String present,
+            @Nullable String lock,
             boolean minorityLeads,
             boolean identityIsId,
             boolean scrapesClientUrl) {}
@@ -100,6 +102,7 @@ public record RecoveryBook(
      * @param requires what must hold for the step's first member: {@link #LISTED}, or a signal that is above 0
      * @param unless what must not
      * @param repeat whether the command may fail until the cluster is ready for it
+     * @param atSource whether it is carried out on the source's host, although it concerns other members
      */
     public record Step(
             String key,
@@ -110,6 +113,7 @@ public record RecoveryBook(
             @Nullable Control control,
             @Nullable String command,
             boolean repeat,
+            boolean atSource,
             List<Step> sequence) {
 
         /** The cluster's member list still has the member. */

@@ -88,6 +88,7 @@ final class RecoveryParser {
                 "never-falls",
                 "history",
                 "present",
+                "lock",
                 "minority-leads",
                 "identity-is-id",
                 "scrapes-client-url");
@@ -98,6 +99,7 @@ final class RecoveryParser {
                 node.get("never-falls").flag(),
                 node.has("history") ? signal(node.get("history")) : null,
                 node.has("present") ? signal(node.get("present")) : null,
+                node.has("lock") ? signal(node.get("lock")) : null,
                 node.get("minority-leads").flag(),
                 node.get("identity-is-id").flag(),
                 node.get("scrapes-client-url").flag());
@@ -140,7 +142,7 @@ final class RecoveryParser {
         if (isSequence) {
             node.allowOnly("for", "if", "unless", "steps");
         } else {
-            node.allowOnly("on", "if", "unless", "text", "do", "run", "repeat");
+            node.allowOnly("on", "if", "unless", "text", "do", "run", "repeat", "at-source");
         }
         Group group = group(node.get(isSequence ? "for" : "on"), hasMember);
         boolean bound = hasMember || group != null;
@@ -156,6 +158,7 @@ final class RecoveryParser {
                 node.has("do") ? node.get("do").oneOf(List.of(Control.values()), Control.START) : null,
                 node.has("run") ? template(node.get("run"), bound) : null,
                 node.get("repeat").flag(),
+                node.get("at-source").flag(),
                 sequence(node.get("steps"), bound));
     }
 

@@ -52,6 +52,13 @@ record PlanFacts(Survey survey, Data data, Instant now) {
                         + " does not respond, but its port was open. A process may still run there with its data.");
             }
         }
+        if (losesWrites) {
+            survey.where(member -> !member.isListed() && member.responds())
+                    .forEach(
+                            member -> facts.add(
+                                    member.name()
+                                            + " responds, but the cluster had removed it, so the plan does not use its data. Keep a copy of it."));
+        }
         if (!survey.where(member -> member.lost() && member.sight() == Sight.SILENT)
                 .isEmpty()) {
             facts.add(Refusals.PARTITION);

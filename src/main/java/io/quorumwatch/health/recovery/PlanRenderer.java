@@ -84,10 +84,17 @@ final class PlanRenderer {
         byCommand.forEach((command, group) -> rendered.add(new RecoveryAdvice.Step(
                 step.key(),
                 text(step.text(), group),
-                step.members() == null ? List.of() : Survey.names(group),
+                hosts(step, group),
                 step.control(),
                 command.orElse(null),
                 step.repeat())));
+    }
+
+    private List<String> hosts(Step step, List<Member> members) {
+        if (step.atSource()) {
+            return List.of(source.name());
+        }
+        return step.members() == null ? List.of() : Survey.names(members);
     }
 
     private static boolean holds(String condition, Member member) {

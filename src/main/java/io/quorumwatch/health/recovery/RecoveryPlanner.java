@@ -44,7 +44,10 @@ public final class RecoveryPlanner {
      */
     public static RecoveryAdvice advise(
             ClusterSnapshot cluster, @Nullable LastKnownMembers known, RecoveryRequest request, Instant now) {
-        if (known == null) {
+        // The plans do not fit members that keep their data elsewhere, as Vault can.
+        if (known == null
+                || cluster.state().topology()
+                        != cluster.state().plan().catalogue().topology()) {
             return noPlan(cluster);
         }
         if (!isCurrent(cluster, now)) {
@@ -52,6 +55,13 @@ public final class RecoveryPlanner {
                     "The agent has no current scrape of every member. Try again in a few seconds.");
         }
         return new RecoveryPlanner(cluster, known, request, now).advise();
+    }
+
+    /** The listed members that do not respond, or respond without the cluster's data: those that the operator may declare lost. */
+    public static List<String> missing(ClusterState state, LastKnownMembers known, Instant now) {
+        RecoveryRequest nothing = new RecoveryRequest(List.of(), List.of(), null, false, false);
+        return Survey.names(
+                Survey.of(state, known, nothing, now).where(member -> member.isListed() && !member.responds()));
     }
 
     private static boolean isCurrent(ClusterSnapshot cluster, Instant now) {
@@ -85,11 +95,13 @@ public final class RecoveryPlanner {
     }
 
     private boolean isLed() {
+        String lock = book.data().lock();
         List<Member> responding = survey.where(Member::responds);
         return (!book.data().minorityLeads() || responding.size() >= survey.majority())
                 && responding.stream()
                         .anyMatch(member -> member.signals().isTrue(Signal.LEADS)
-                                || member.signals().isTrue(Signal.HEARS_LEADER));
+                                || member.signals().isTrue(Signal.HEARS_LEADER)
+                                || (lock != null && member.signals().isTrue(lock)));
     }
 
     private Loss loss(boolean led) {

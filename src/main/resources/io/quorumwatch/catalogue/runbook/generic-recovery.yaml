@@ -62,7 +62,8 @@ recovery:
         Start {member} with its name {name}, and let it join {survivors}. It must not have `bootstrap = true` or `bootstrap_expect = 1`,
         with which it would start a cluster of its own.
     await-voter:
+      at-source: true
       repeat: true
-      text: Check that {member} votes before you continue.
+      text: On {source}, check that {member} votes before you continue.
       run: >-
         {client} operator raft list-peers | awk -v name={name} '$1 == name' | grep -w true

@@ -271,6 +271,14 @@ class RecoveryPlannerTest {
     }
 
     @Test
+    void patroniIsNotFailedOverWhileTheLockIsHeld() {
+        LossyCluster cluster =
+                new LossyCluster("patroni", 2).stop("m0").waits("m1", POSITION).with("m1", "locked", 1);
+
+        assertThat(cluster.lost("m0").reason()).isEqualTo(Refusal.HAS_LEADER);
+    }
+
+    @Test
     void withoutASurvivorThePlanIsABackup() {
         RecoveryAdvice etcd = new LossyCluster("etcd", 3).stop("m0", "m1", "m2").lost("m0", "m1", "m2");
         RecoveryAdvice consul =
@@ -306,6 +314,14 @@ class RecoveryPlannerTest {
                         .lost("m0", "m1")
                         .message())
                 .contains("new name");
+    }
+
+    @Test
+    void vaultWithoutIntegratedStorageHasNoPlan() {
+        LossyCluster cluster = new LossyCluster("vault", 3).stop("m1");
+        List.of("m0", "m2").forEach(member -> cluster.with(member, "elected-externally", 1));
+
+        assertThat(cluster.restartAgent().lost("m1").reason()).isEqualTo(Refusal.NO_PLAN);
     }
 
     @Test
