@@ -117,7 +117,7 @@ public final class Statements {
         long from = at - TOLERANCE_MILLIS;
         long until = at + SAMPLING_MILLIS;
         Predicate<String> contradicts = switch (fact.kind()) {
-            case REFUSING, SCRAPE_FAILING, ERROR -> member -> ground.isUnharmed(member, from, until);
+            case REFUSING, SCRAPE_FAILING, ERROR, FATAL_ERROR -> member -> ground.isUnharmed(member, from, until);
             // A scrape times out much sooner than a write, so writes refute only a lasting silence.
             case SILENT -> member -> fact.since().toEpochMilli() <= from && ground.isUnharmed(member, from, until);
             case LOST_BY_PEERS ->
@@ -139,7 +139,7 @@ public final class Statements {
                         || ground.neverLeads(fact.peers().get(0), from, at + TOLERANCE_MILLIS);
             // The lab has no Kubernetes.
             case NODE_NOT_READY, NODE_DELETED, POD_NOT_RUNNING -> member -> true;
-            case NO_LEADER, NO_MARGIN, AGENT_OVERLOADED, OUTAGE, OTHER -> member -> false;
+            case NO_LEADER, NO_MARGIN, AGENT_OVERLOADED, OUTAGE, DATA_LOST, ADDRESS_CHANGED, OTHER -> member -> false;
         };
         boolean contradicted = switch (fact.kind()) {
             case NO_LEADER -> ground.clients().serves(from, until);
