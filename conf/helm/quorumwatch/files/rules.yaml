@@ -134,21 +134,21 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node sees sealed batches that are not committed to L1{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Sealed batches are waiting, and the last committed batch does not advance. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s URL`. If L1 is ahead, check the link of the node to the main node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Sealed batches are waiting, and the last committed batch does not advance. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s URL`. If the chain settles on Gateway, read the contract there. If L1 is ahead, check the link of the node to the main node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchBatchesUnexecuted
         expr: quorumwatch:condition_firing:alerting{condition="batches-unexecuted"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node sees proven batches that are not executed on L1{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Proven batches are waiting, and the last executed batch does not advance. Withdrawals cannot be finalized. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s URL`. If L1 is ahead, check the link of the node to the main node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Proven batches are waiting, and the last executed batch does not advance. Withdrawals cannot be finalized. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s URL`. If the chain settles on Gateway, read the contract there. If L1 is ahead, check the link of the node to the main node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchBatchesUnproven
         expr: quorumwatch:condition_firing:alerting{condition="batches-unproven"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node sees committed batches that are not proven on L1{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Committed batches are waiting, and the last proven batch does not advance. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s URL`. If L1 is ahead, check the link of the node to the main node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Committed batches are waiting, and the last proven batch does not advance. This text quotes default thresholds; the cluster's may differ. Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s URL`. If the chain settles on Gateway, read the contract there. If L1 is ahead, check the link of the node to the main node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchBlockTooOld
         expr: quorumwatch:condition_firing:alerting{condition="block-too-old"}
         labels:
@@ -401,7 +401,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: The data of the node diverges from the chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Its reorg detector or consistency checker has found a mismatch. The node's own health check still returns 200. This text quotes default thresholds; the cluster's may differ. Take the node out of the load balancer and keep its data. Run `curl -s URL` to find the diverging batch, and compare it with L1 and another node. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Its reorg detector or consistency checker has found a mismatch. The node's own health check still returns 200. This text quotes default thresholds; the cluster's may differ. Take the node out of the load balancer and keep its data. Run `curl -s URL` to find the diverging batch, and compare it with L1 and another node. If only reorg_detector reports it, the node exits and undoes those batches by itself at its next start. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDatabaseFragmented
         expr: quorumwatch:condition_firing:alerting{condition="database-fragmented"}
         labels:
@@ -982,7 +982,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node accepts writes, but another node holds the leader lock{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'Patroni rewinds such a primary, which discards the writes that only it accepted. This text quotes default thresholds; the cluster''s may differ. Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them first. Stop the other primary there with `curl -fsS -m 5 LOCK_HOLDER_API/primary && pg_ctl stop -m fast -D DATA_DIR`, and copy its data directory: once it is not paused, Patroni rewinds it, which discards the writes that only it accepted. If it then does not stream, see `patronictl reinit --help`. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'Patroni rewinds such a primary, which discards the writes that only it accepted. This text quotes default thresholds; the cluster''s may differ. Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them first. Stop PostgreSQL on the other primary, and copy its data directory: once it is not paused, Patroni rewinds it, which discards the writes that only it accepted. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchPromotionStuck
         expr: quorumwatch:condition_firing:alerting{condition="promotion-stuck"}
         labels:

@@ -137,6 +137,7 @@ final class ExplainCommand implements Callable<Integer> {
             console.out().println(incident);
         } else {
             new IncidentText(console.styledOut(), Colour.ofProcess()).whole(TerminalText.escape(incident));
+            RecoverCommand.suggestion(agent, incident).forEach(console.out()::println);
         }
     }
 }

@@ -25,7 +25,9 @@ causes:
         backup: &fence >-
           If you recovered {member} alone on purpose, stop only the other servers, and keep their data. Otherwise stop it on {host} and keep a copy of its data
           directory, which has writes that they lack. Do not join it to them with that data.
-        destructive: Give it their `bootstrap_expect`, join addresses and gossip key, move its data directory aside and start it.
+        destructive: >-
+          Give it their `bootstrap_expect`, join addresses and gossip key, and replace it as `quorumwatch recover {cluster} --lost {member}`
+          prints.
         action: {stop: member}
         then: [{run: backup}, {run: replace-member, loses-writes: true}]
       - &stay-stopped
@@ -169,9 +171,9 @@ remedies:
   member-never-joined:
     - brief: &member-never-joined-brief Check the join addresses, `bootstrap_expect` and the gossip key of {member}.
       step: &join >-
-        Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}. Only if `consul members` does not list it as alive
-        and `consul info` against {member} shows last_log_index = 0, run `consul operator raft list-peers && consul join {host}` against
-        a server of the cluster. Joining a server that has a log of its own can lose data. Change no other server until it is listed as a voter.
+        Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}. Joining a server that has a log of its own can lose
+        data, so
+        follow `quorumwatch recover {cluster} --lost {member}` if it has ever had a leader elsewhere.
       action: {inspect: configuration}
       then: {run: join}
     - check: Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}.
@@ -191,7 +193,8 @@ remedies:
   quorum-lost.first:
     brief: Bring the missing voters back with their data and former addresses. `consul operator raft list-peers -stale` lists the voters.
     step: >-
-      Run `consul operator raft list-peers -stale` to list the voters, and bring the missing ones back with their data
-      and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+      Run `consul operator raft list-peers -stale` to list the voters, on a server that has had a leader since it started. Bring the missing ones
+      back with their data
+      and addresses. Only if their data is gone for good, see `quorumwatch recover {cluster} --lost MEMBERS`.
       If a server refuses to start because of `server_rejoin_age_max`, raise that setting and keep its data.
     action: {start: absent}

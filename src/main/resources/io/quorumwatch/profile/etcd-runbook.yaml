@@ -37,10 +37,10 @@ causes:
             "future revision" lacks writes. If the revision "has been compacted" and no client writes, omit --rev.
           - &replace >-
             If only {member} differs and every other voter responds, replace it: stop it and run
-            `etcdctl member remove {detail.identity} && etcdctl member add {member} --peer-urls=PEER_URL`.
+            `etcdctl member remove {detail.identity} && etcdctl member add ETCD_NAME --peer-urls=PEER_URL`.
           - &rejoin >-
-            If only member add fails, repeat it alone. Once it has succeeded, move the member's data directory aside, and start it with an
-            empty data directory and the printed settings.
+            If only member add fails, repeat it alone. Once it has succeeded, move the member's data directory aside, and its --wal-dir if it
+            has one. Start it with an empty data directory and the printed settings.
           - &disarm-corrupt Run `etcdctl alarm disarm`, which clears every alarm, only when all voters return the same hash.
         action: {inspect: data, of: voters}
         then: [{run: backup, of: none}, {run: replace-member, loses-writes: true}, {restart: member}, {run: disarm}]
@@ -114,7 +114,7 @@ causes:
             voters=$(echo "$members" | sed -n 's/.*, \([^, ]*\)[^ ]*, false$/\1/p');
             serving() { for v in $voters; do ETCDCTL_ENDPOINTS=$v etcdctl get health || exit; done; };
             for url in $voters; do serving; ETCDCTL_ENDPOINTS=$url etcdctl --command-timeout=10m defrag || exit; done; serving)`.
-            If it stops, repair the member that failed before you run it again.
+            The leader's turn can cause an election. If the command stops, repair the member that failed before you run it again.
             A learner cannot be defragmented while it runs, and raises NOSPACE when it is full: stop it, run
             `etcdutl defrag --data-dir DATA_DIR` (etcdctl in 3.4) and start it again.
           - *disarm
@@ -156,10 +156,8 @@ causes:
         backup: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
         destructive: >-
           On {host}, check that --data-dir is the original directory and is mounted (`findmnt`), and start all members on their original
-          directories. Only if those are gone, stop all members and restore the same snapshot on each with
-          `etcdutl snapshot restore SNAPSHOT --data-dir NEW_DIR --name NAME --initial-cluster MEMBERS --initial-advertise-peer-urls PEER_URL
-          --bump-revision 1000000000 --mark-compacted`. Without the last two flags (etcdctl 3.4.27, etcdutl 3.5.10), revisions go backwards
-          and clients such as Kubernetes keep stale caches. Start the members on the new directories only after every restore succeeded.
+          directories. Only if those are gone, stop all members and restore a backup as
+          `quorumwatch recover {cluster} --lost MEMBERS` prints.
         action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
         then: [{inspect: [disk, data], of: voters}, {run: restore, of: voters, loses-writes: true}, {restart: voters}]
       - step: On {host}, check that --data-dir is the original directory and is mounted (`findmnt`).
@@ -222,11 +220,9 @@ causes:
       - brief: >-
           Back up {member}, which may hold the only copy. Keep the others stopped and keep their data: the reset may have dropped writes.
         step: >-
-          Keep the data directory of {member}, which may be the only copy, and take a backup from it with
-          `etcdctl snapshot save backup-$(date +%s).db`. Take --force-new-cluster out of its settings. Only after the backup succeeded, add
-          the other members again, one at a time: run `etcdctl member add NAME --learner --peer-urls=PEER_URL`, start the member on a new
-          data directory with the printed settings, and repeat `etcdctl member promote ID` until it succeeds. Do not start them on their old data,
-          but keep it: the reset drops writes that {member} did not yet know to be committed.
+          Keep the data directory of {member}, which may be the only copy, and take --force-new-cluster out of its settings. Then add the
+          other members again as `quorumwatch recover {cluster} --lost MEMBERS` prints. Do not start them on their old data, but keep it:
+          the reset drops writes that {member} did not yet know to be committed.
         action: {run: backup}
         then: [{repair: configuration}, {run: add-member, of: absent, loses-writes: true}]
       - check: Compare `etcdctl member list` and `etcdctl endpoint status` on {member} with those of the other members.
@@ -259,7 +255,7 @@ causes:
           {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
           --initial-cluster-state with what member add printed. If the log shows a mismatch, stop {member} and keep a copy of its data
           directory.
-        destructive: Then start it with an empty data directory and --initial-cluster-state=existing.
+        destructive: Then add it again as `quorumwatch recover {cluster} --lost {member}` prints.
         action: {inspect: log}
         then: [{run: backup}, {run: replace-member, loses-writes: true}, {restart: member}]
       - brief: *cluster-id-mismatch-brief
@@ -317,12 +313,8 @@ remedies:
   wrong-group:
     - if: [healthy-majority]
       brief: Keep clients away from {member} and keep its data, which may hold writes that the others lack. Then follow the full procedure.
-      backup: *backup
-      destructive:
-        - >-
-          Stop {member} and keep its data, because clients may have written to it. Find its old id with `etcdctl member list` and run
-          `etcdctl member remove OLD_ID && etcdctl member add {member} --peer-urls=PEER_URL`.
-        - *rejoin
+      backup: Stop {member} and keep a copy of its data, because clients may have written to it.
+      destructive: Then replace it as `quorumwatch recover {cluster} --lost {member}` prints.
       action: {run: divert-clients}
       then: [{run: backup, of: none}, {run: replace-member, loses-writes: true}, {restart: member}]
     - brief: Keep the data of {member}, which may be the only copy, and compare `etcdctl member list` on all members.
@@ -341,7 +333,9 @@ remedies:
       backup: >-
         Start the added member {detail.id} with the settings that member add printed; that restores the quorum. If it cannot be started,
         stop {member} and copy its data directory as a backup.
-      destructive: Then start {member} once with --force-new-cluster, and take that flag out of its settings again.
+      destructive: >-
+        Then start {member} once with --force-new-cluster, and take that flag out of its settings again. Before etcd 3.5.22 and 3.6.1, the
+        removed member can return after an upgrade, so check `etcdctl member list` then.
       action: {start: none}
       then: [{run: backup}, {run: force-new-cluster}, {restart: member}]
     - if: [quorum-margin]
@@ -370,13 +364,8 @@ remedies:
       backup: >-
         {log:no space left|tocommit|already been bootstrapped|panic|fatal}. For "no space left on device", free space on its disk (`df`); it
         then starts with its data. Only "tocommit is out of range" or "has already been bootstrapped" means that its data is gone; fix any
-        other error instead. Check that --data-dir is right and mounted (`findmnt`). If the data is gone, starting {member} again cannot
-        work: point etcdctl at {detail.healthy_member} and take a backup with `etcdctl snapshot save backup-$(date +%s).db`.
-      destructive:
-        - >-
-          Only if the data is gone, stop {member} and run
-          `etcdctl member remove {detail.id} && etcdctl member add {member} --peer-urls={detail.peer_url}`.
-        - *rejoin
+        other error instead. Check that --data-dir is right and mounted (`findmnt`). Keep a copy of what is left.
+      destructive: Only if the data is gone, stop {member} and replace it as `quorumwatch recover {cluster} --lost {member}` prints.
       action: {inspect: log}
       then: [{inspect: [disk, data]}, {run: backup, of: none}, {run: replace-member}]
     - brief: *crash-loop-failed-starts-brief
@@ -392,21 +381,16 @@ remedies:
         full procedure.
       backup: >-
         Take {member} out of the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
-        If a learner is waiting to replace it, promote that one. To add it back instead, first point etcdctl at {detail.healthy_member} and take a
-        backup with `etcdctl snapshot save backup-$(date +%s).db`.
-      # A new voter that fails to start can cost the quorum; a learner cannot.
-      destructive: >-
-        Then run `etcdctl member add {member} --learner --peer-urls=PEER_URL`, move its data directory aside, and start it on {host} with an
-        empty data directory and the printed settings. Repeat `etcdctl member promote ID` until it succeeds, before you add another member.
+        If a learner is waiting to replace it, promote that one. To add it back instead, first keep a copy of its data.
+      destructive: Then follow `quorumwatch recover {cluster} --lost {member}`.
       action: {inspect: membership}
       then: [{run: backup, of: none}, {run: add-member}]
     - brief: *member-stopped-removed-brief
       step: >-
         {member} is no longer a member and cannot rejoin with its old data. If that was intended, take it out of the agent's
-        configuration or, if it was discovered, set the parameter committee-size to {detail.votes}. Otherwise keep its data directory. To add it back, as after --force-new-cluster,
-        first finish adding any other member: start it and repeat `etcdctl member promote ID` until it
-        succeeds. Only when `etcdctl endpoint health --cluster` succeeds, run `etcdctl member add {member} --learner --peer-urls=PEER_URL`,
-        start it on a new data directory with the printed settings, and promote it too.
+        configuration or, if it was discovered, set the parameter committee-size to {detail.votes}. Otherwise keep its data directory. To add it
+        back, follow
+        `quorumwatch recover {cluster} --lost {member}`.
       action: {inspect: membership}
       then: {run: add-member}
   member-stopped:

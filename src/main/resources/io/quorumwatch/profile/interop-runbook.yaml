@@ -41,6 +41,12 @@ causes:
         GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
       action: [{run: failsafe}, {inspect: data}]
 remedies:
+  message-invalid.note: &failsafe
+    step: >-
+      The failsafe is `admin_setFailsafeEnabled` on each filter, and survives its restart only with --data-dir:
+      https://github.com/ethereum-optimism/optimism/tree/develop/op-interop-filter
+  cross-safety-violated.note: *failsafe
+  message-undeclared.note: *failsafe
   message-invalid.recovered:
     step: "Find out how the message was accepted before you disable the failsafe."
     action: {inspect: data}

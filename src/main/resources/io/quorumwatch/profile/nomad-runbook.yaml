@@ -22,7 +22,9 @@ causes:
         backup: &fence >-
           If you recovered {member} alone on purpose, stop only the other servers, and keep their data. Otherwise stop it on {host} and keep a copy of its data
           directory, which has writes that they lack. Do not join it to them with that data.
-        destructive: Give it their `bootstrap_expect`, join addresses and gossip key, move its data directory aside and start it.
+        destructive: >-
+          Give it their `bootstrap_expect`, join addresses and gossip key, and replace it as `quorumwatch recover {cluster} --lost {member}`
+          prints.
         action: {stop: member}
         then: [{run: backup}, {run: replace-member, loses-writes: true}]
       - &stay-stopped
@@ -66,8 +68,8 @@ remedies:
           {member} is running, but rejects the token that it accepted before, as a restarted server does until it has a leader. Request
           /v1/status/leader from it and from its peers, which needs no token. If only it has no leader, find out why it restarted and whether
           it kept its data. If no server has one, check that they reach each other on TCP port 4647 at the addresses that they had before.
-          Recovery with peers.json can lose writes, so use it only if those addresses cannot be restored, and copy the data directory of
-          every server first.
+          Recovery with peers.json can lose writes, so use it only if those addresses cannot be restored, and copy every server's data first:
+          https://developer.hashicorp.com/nomad/docs/manage/outage-recovery
         - If it has a leader, check that the token in `bearer-token-file` is still valid, with `quorumwatch check --live FILE`.
       action: {inspect: [status, data]}
       then: [{inspect: configuration}, {repair: agent}]
@@ -151,9 +153,9 @@ remedies:
   member-never-joined:
     - brief: &member-never-joined-brief Check the join addresses, `bootstrap_expect` and the gossip key of {member}.
       step: &join >-
-        Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Only if `nomad server members` does not list it as alive
-        and `nomad agent-info` against {member} shows last_log_index = 0, run `nomad operator raft list-peers && nomad server join {host}` against
-        a server of the cluster. Joining a server that has a log of its own can lose data. Change no other server until it is listed as a voter.
+        Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}. Joining a server that has a log of its own can lose
+        data, so
+        follow `quorumwatch recover {cluster} --lost {member}` if it has ever had a leader elsewhere.
       action: {inspect: configuration}
       then: {run: join}
     - check: Check `server_join`, `bootstrap_expect`, the region and the gossip key of {member}.
@@ -174,7 +176,7 @@ remedies:
     brief: Bring the missing voters back with their data and former addresses. `nomad operator raft list-peers -stale` lists the voters.
     step: >-
       Run `nomad operator raft list-peers -stale` with a management token to list the voters, and bring the missing ones back with their data
-      and addresses. Recovery with peers.json can lose writes, so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+      and addresses. Only if their data is gone for good, see `quorumwatch recover {cluster} --lost MEMBERS`.
     action: {start: absent}
 
 headlines:

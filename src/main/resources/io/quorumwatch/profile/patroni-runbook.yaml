@@ -27,9 +27,8 @@ causes:
         writes are lost unless you save them.
       step: &split >-
         Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them
-        first. Stop the other primary there with
-        `curl -fsS -m 5 LOCK_HOLDER_API/primary && pg_ctl stop -m fast -D DATA_DIR`, and copy its data directory: once it is not paused, Patroni
-        rewinds it, which discards the writes that only it accepted. If it then does not stream, see `patronictl reinit --help`.
+        first. Stop PostgreSQL on the other primary, and copy its data directory: once it is not paused, Patroni rewinds it, which discards
+        the writes that only it accepted.
       action: {run: divert-clients, of: none}
       then: [{run: backup, of: none}, {stop: none, loses-writes: true}]
   disk-full:
@@ -78,8 +77,7 @@ causes:
           promotion. Only if none of them can return, fail over, which loses {detail.loss}.
         backup: &fence-primary Make sure that {host} is off or runs no PostgreSQL. Keep its disk as a backup, and copy that before {member} rejoins.
         destructive: &promote-candidate >-
-          If {detail.candidate} has the tag `nofailover` or `failover_priority: 0`, remove it, reload its Patroni and allow 20 s for a promotion.
-          If there is still no primary, run `patronictl failover --candidate {detail.candidate}`, and check the result with `patronictl list`.
+          Then fail over as `quorumwatch recover {cluster} --lost {member}` prints.
         action: &start-better [{start: member}, {start: detail.better_replicas}]
         then: &fail-over [{stop: member}, {run: failover, of: detail.candidate, loses-writes: true}]
       - if: [leader-absent]
@@ -140,9 +138,7 @@ causes:
             "not a child of this server's history". Without such a line, check its replication connection instead, or wait for `recovery_min_apply_delay`.
           - With one, it has writes that the primary lacks, and needs a rewind or a rebuild. Copy its data directory as a backup, because both discard them.
         destructive: >-
-          Then set `postgresql.use_pg_rewind` with `patronictl edit-config`, if the cluster has wal_log_hints or data checksums. Before
-          Patroni 3.3.9, 4.0.8 and 4.1.1, that takes effect only when Patroni next starts, so {restart}. Without those settings, rebuild
-          {member} with `patronictl reinit SCOPE {member}`.
+          Then follow Patroni's guide for a rewind (`use_pg_rewind`) or a rebuild: https://patroni.readthedocs.io/en/latest/patronictl.html
         action: {inspect: log}
         then: [{run: backup}, {run: rewind, loses-writes: true}, {restart: member}, {run: reinit, loses-writes: true}]
       - brief: *timeline-outdated-brief
@@ -220,9 +216,8 @@ remedies:
     brief: *split-brain-risk-brief
     step: >-
       Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
-      PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there with
-      `curl -fsS -m 5 NEW_PRIMARY_API/primary && pg_ctl stop -m fast -D DATA_DIR`, which does nothing unless the new primary holds the leader
-      lock.
+      PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there, but only if
+      `patronictl list` shows another node as the leader.
     action: {stop: member}
   leader-multiple.first:
     brief: *split-brain-brief
@@ -250,9 +245,8 @@ remedies:
       step:
         - *dcs
         - >-
-          If the primary cannot be brought back and Patroni promotes no replica, make sure that PostgreSQL is stopped on it, and try to start
-          it on every replica. Then run `patronictl failover`, choose the replica with the least lag, and check the result with
-          `patronictl list`. Writes that it has not received are lost.
+          If the primary cannot be brought back and Patroni promotes no replica, fail over as
+          `quorumwatch recover {cluster} --lost MEMBERS` prints. Writes that no replica has received are lost.
       action: [{inspect: dcs}, {run: failover, of: none, loses-writes: true}]
     - step: *dcs
       action: {inspect: dcs}

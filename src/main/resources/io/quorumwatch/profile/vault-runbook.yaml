@@ -100,14 +100,9 @@ remedies:
       brief: &node-removed-brief Find out whether the removal of {member} was intended. If not, keep its data and follow the full procedure.
       backup:
         - &retired "{member} was removed and cannot be unsealed. If that was intended, stop it and take it out of the agent's configuration."
-        - >-
-          To bring it back, set `VAULT_ADDR` to {leader-name} and run
-          `vault operator raft list-peers && vault operator raft snapshot save "vault-$(date +%s).snap"`.
+        - To bring it back, stop it and keep a copy of its data.
       destructive:
-        - If {member} was not listed, stop Vault on {host}, move its data directory aside and start it with an empty one.
-        - &join >-
-          Unless it has `retry_join`, run `vault operator raft join LEADER_API_ADDRESS` with `VAULT_ADDR` set to {member}. If it has joined,
-          unseal it, and change no other node until `vault operator raft autopilot state` shows it as a healthy voter.
+        - Then follow `quorumwatch recover {cluster} --lost {member}`.
         - &no-init Do not run `vault operator init`, which would create a second cluster.
       action: {inspect: membership}
       then: [{run: backup, of: leader}, {run: replace-member}, {restart: member}, {run: unseal}]
@@ -122,7 +117,7 @@ remedies:
       brief: Check that the data volume of {member} is mounted. Do not run `vault operator init`, which would create a second cluster.
       step:
         - Check that the data volume of {member} is mounted at the `path` of its Raft storage, and continue only if it is.
-        - *join
+        - Then join it as `quorumwatch recover {cluster} --lost {member}` prints.
         - *no-init
       action: {inspect: disk}
       then: [{run: join}, {run: unseal}]
@@ -187,8 +182,8 @@ remedies:
   quorum-lost.first:
     brief: Run `vault status` against each node, then start and unseal the missing ones with their data.
     step: >-
-      Run `vault status` against each node, then start and unseal the missing ones with their data. Recovery with peers.json can lose writes,
-      so use it only if they are gone for good, and copy the data directory of every remaining {term:member} first.
+      Run `vault status` against each node, then start and unseal the missing ones with their data. Only if their data is gone for good, see
+      `quorumwatch recover {cluster} --lost MEMBERS`.
     action: [{inspect: status, of: voters}, {start: absent}, {run: unseal, of: voters}]
 
 headlines:

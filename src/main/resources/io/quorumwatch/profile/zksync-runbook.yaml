@@ -13,7 +13,10 @@ causes:
     explains: [component-affected, component-stalled, sync-behind, member-unstable]
     data-at-risk: true
     remedy:
-      step: "Take {member} out of the load balancer and keep its data. Run `curl -s {url}` to find the diverging batch, and compare it with L1 and another node."
+      brief: &diverged >-
+        Take {member} out of the load balancer and keep its data. Run `curl -s {url}` to find the diverging batch, and compare it with L1 and
+        another node.
+      step: [*diverged, "If only reorg_detector reports it, the node exits and undoes those batches by itself at its next start."]
       action: [{run: divert-clients}, {inspect: data}]
   member-stopped:
     explains: [sync-behind]
@@ -26,10 +29,14 @@ causes:
       - if: [detail.says]
         brief: &crash-loop-brief >-
           {crash-log} to see why it exits. Keep its database and RocksDB directories.
-        step: "{member} reported: {detail.says}. To find out why it keeps exiting, {exit-log}. Keep its database and RocksDB directories."
+        step: >-
+          {member} reported: {detail.says}. To find out why it keeps exiting, {exit-log}. Keep its database. If that went back to older data,
+          RocksDB is ahead of it, and needs an empty volume.
         action: {inspect: log}
       - brief: *crash-loop-brief
-        step: "To find out why {member} keeps exiting, {exit-log}. Keep its database and RocksDB directories."
+        step: >-
+          To find out why {member} keeps exiting, {exit-log}. Keep its database. If that went back to older data, RocksDB is ahead of it, and
+          needs an empty volume.
         action: {inspect: log}
   member-unready:
     summary: "A component of the node is not running."
@@ -51,7 +58,7 @@ causes:
     remedy:
       step: >-
         Only {member} went back, so check whether its Postgres was restored from a dump or failed over to a lagging replica. Keep it out of the
-        load balancer until it has caught up.
+        load balancer until it has caught up. If it crashes instead, its RocksDB is ahead of Postgres, and upstream's remedy is an empty volume.
       action: [{inspect: data}, {run: divert-clients}]
   snapshot-recovery:
     summary: "The node is recovering from a snapshot."
@@ -112,21 +119,24 @@ remedies:
       Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`, to see whether {member} or the main node is
       behind.
     step: >-
-      Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+      Compare getTotalBatchesCommitted() of the chain's L1 contract with `curl -s {url}`. If the chain settles on Gateway, read the contract
+      there. If L1 is ahead, check the link of {member} to the main
       node. Otherwise check the main node's tree, eth_tx_aggregator and eth_tx_manager, its L1 endpoint and the balance of its operator accounts.
     action: {inspect: [status, upstream]}
   batches-unproven:
     brief: >-
       Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`, to see whether {member} or the main node is behind.
     step: >-
-      Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+      Compare getTotalBatchesVerified() of the chain's L1 contract with `curl -s {url}`. If the chain settles on Gateway, read the contract there.
+      If L1 is ahead, check the link of {member} to the main
       node. Otherwise check the provers, then the main node's eth_tx_manager and the balance of its operator accounts.
     action: {inspect: [status, upstream]}
   batches-unexecuted:
     brief: >-
       Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`, to see whether {member} or the main node is behind.
     step: >-
-      Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`. If L1 is ahead, check the link of {member} to the main
+      Compare getTotalBatchesExecuted() of the chain's L1 contract with `curl -s {url}`. If the chain settles on Gateway, read the contract there.
+      If L1 is ahead, check the link of {member} to the main
       node. Otherwise check the chain's execution delay, then the main node's eth_tx_manager and the balance of its operator accounts.
     action: {inspect: [status, upstream]}
   connection-pool-full:

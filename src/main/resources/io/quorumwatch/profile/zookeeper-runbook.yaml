@@ -17,7 +17,7 @@ causes:
         brief: &split-brain-brief >-
           Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
         backup: &fence Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
-        destructive: Restore the `server.N` lines in its zoo.cfg, move its version-2 directories aside and start it.
+        destructive: Restore the `server.N` lines in its zoo.cfg, and replace it as `quorumwatch recover {cluster} --lost {member}` prints.
         action: {stop: member}
         then: [{run: backup}, {run: replace-member, loses-writes: true}]
       - &stay-stopped
@@ -25,7 +25,9 @@ causes:
         step:
           - *fence
           - Restore the `server.N` lines in its zoo.cfg, but leave it stopped until the other servers are healthy.
-          - If all ran standalone, choose whose data to keep, and start every server on new directories with its own myid and a copy of that data.
+          - >-
+            If all ran standalone, only one's writes can be kept:
+            https://zookeeper.apache.org/doc/current/zookeeperSnapshotAndRestore.html
         action: {stop: member}
         then: {repair: configuration}
   file-descriptors-exhausted: {explains: [connections-rejected, file-descriptors-low]}
@@ -134,5 +136,6 @@ remedies:
   quorum-lost.first:
     step: >-
       Run `zkServer.sh status` on each server, and start the stopped ones with their data. A server without a quorum reports that it is
-      probably not running even though it is, so check its process too.
+      probably not running even though it is, so check its process too. Never start a majority without data, which can overwrite the
+      others: see `quorumwatch recover {cluster} --lost MEMBERS`.
     action: [{inspect: [status, process], of: voters}, {start: absent}]

@@ -53,11 +53,10 @@ class EtcdSequencesIT {
     void aFailedFirstStepChangesNothing() {
         try (EtcdCluster etcd = EtcdCluster.start(3, member -> List.of("--strict-reconfig-check=false"))) {
             List<String> members = etcd.shell(0, "etcdctl member list");
-            for (String key :
-                    List.of("data-corrupted", "revision-diverged", "wrong-group", "crash-loop.failed-starts")) {
+            for (String key : List.of("data-corrupted", "revision-diverged")) {
                 String replace = command(key, "member remove")
-                        .replaceAll("\\{detail.id(entity)?}|OLD_ID", "1")
-                        .replaceAll("\\{detail.peer_url}|PEER_URL", "http://127.0.0.1:1");
+                        .replace("{detail.identity}", "1")
+                        .replace("PEER_URL", "http://127.0.0.1:1");
                 assertThat(failing(etcd, replace)).anyMatch(line -> line.contains("member not found"));
             }
             assertThat(etcd.shell(0, "etcdctl member list")).isEqualTo(members);
@@ -71,64 +70,6 @@ class EtcdSequencesIT {
             assertThat(failing(etcd, "export ETCDCTL_COMMAND_TIMEOUT=1s; " + defragment))
                     .anyMatch(line -> line.contains("deadline exceeded"))
                     .noneMatch(line -> line.contains("defragment"));
-        }
-    }
-
-    @Test
-    void aMemberThatIsAddedBackCannotCostTheQuorumBeforeItRuns() {
-        try (EtcdCluster etcd = EtcdCluster.start(2)) {
-            etcd.shell(0, "etcdctl put key kept");
-            // A reset drops entries whose commit is not on disk yet, and only the next entry puts it there.
-            etcd.shell(0, "etcdctl put next entry");
-            etcd.kill(1);
-            etcd.kill(0);
-            etcd.restart(0, "--force-new-cluster");
-            String unused = etcd.awaitLeader(Waiting.LIMIT);
-            etcd.shell(0, command("cluster-reset", "snapshot save"));
-            String add = command("cluster-reset", "member add");
-            assertThat(command("member-stopped.removed", "member add")).isEqualTo(add.replace("NAME", "{member}"));
-            assertThat(failing(etcd, add)).anyMatch(line -> line.startsWith("Error"));
-
-            String id = etcd.shell(
-                            0,
-                            add.replace("NAME", "etcd-2")
-                                    .replace("PEER_URL", etcd.member(1).peers().toString()))
-                    .get(0)
-                    .split(" +", -1)[1];
-            String promote = command("cluster-reset", "member promote").replace("ID", id);
-            assertThat(failing(etcd, promote)).anyMatch(line -> line.startsWith("Error"));
-            etcd.shell(0, "etcdctl put other written");
-
-            etcd.takeDataAway(1);
-            etcd.restart(1, "--initial-cluster-state=existing");
-            Eventually.passes(promote, Waiting.LIMIT, () -> etcd.shell(0, promote));
-            Eventually.passes(
-                    "the new voter serves",
-                    Waiting.LIMIT,
-                    () -> assertThat(etcd.shell(1, "etcdctl get key")).contains("kept"));
-        }
-    }
-
-    /** The etcdctl of these tests predates the flags that raise the revision. */
-    @Test
-    void aRestoreNeverOverwritesADataDirectory() {
-        try (EtcdCluster etcd = EtcdCluster.start(1)) {
-            etcd.shell(0, "etcdctl put key kept && etcdctl snapshot save backup.db");
-            etcd.stop(0);
-            String restore = command("history-lost", "snapshot restore")
-                    .replaceAll(" --bump-revision.*", "")
-                    .replace("etcdutl", "etcdctl")
-                    .replace("SNAPSHOT", "backup.db")
-                    .replace("NEW_DIR", "etcd-1")
-                    .replace("NAME", "etcd-1")
-                    .replace("MEMBERS", "etcd-1=PEER_URL")
-                    .replace("PEER_URL", etcd.member(0).peers().toString());
-            assertThat(failing(etcd, restore)).anyMatch(line -> line.contains("data-dir"));
-            etcd.takeDataAway(0);
-            etcd.shell(0, restore);
-            etcd.restart(0);
-            String unused = etcd.awaitLeader(Waiting.LIMIT);
-            assertThat(etcd.shell(0, "etcdctl get key")).contains("kept");
         }
     }
 

@@ -87,7 +87,7 @@ class EtcdNetworkCasesTest {
         "bridge-no-prevote, 25, 120, link-cut, m0->m1",
         "certificate-renewal, 45, 140, certificate-expired, Renew the expired certificate",
         "force-new-cluster-repaired, 55, 90, cluster-reset, Keep the data directory of m0",
-        "removed-member, 30, 90, member-stopped, etcdctl member add m0",
+        "removed-member, 30, 90, member-stopped, --lost m0",
         "unstarted-voter-removed, 66, 118, voter-not-started, etcdctl member remove"
     })
     void otherFaultsKeepTheirCauseUntilTheRepair(String recording, int from, int to, String cause, String step) {
@@ -106,7 +106,7 @@ class EtcdNetworkCasesTest {
     void theStepsForAddingMembersStayUntilTheLastOneIsAdded() {
         assertThat(firstCauses(Replayed.of("recordings/etcd/force-new-cluster-repaired"), 55, 114))
                 .isNotEmpty()
-                .allSatisfy(cause -> assertThat(cause.next()).contains("member add", "--learner", "member promote"));
+                .allSatisfy(cause -> assertThat(cause.next()).contains("quorumwatch recover"));
     }
 
     @Test

@@ -57,7 +57,7 @@ class PatroniCasesTest {
         assertThat(run.adviceAt(10, "pg-1").reason()).isEqualTo(Reason.NO_SUCCESSOR);
         assertThat(run.adviceAt(10, "pg-1").message()).contains("nofailover");
         assertThat(run.firingAt(40)).containsExactly("quorum-margin");
-        assertThat(run.incidentAt(80).causes()).anyMatch(cause -> cause.next().contains("patronictl failover"));
+        assertThat(run.incidentAt(80).causes()).anyMatch(cause -> cause.next().contains("quorumwatch recover"));
         assertThat(Replayed.of("recordings/patroni/rolling-restart-nofailover")
                         .adviceAt(5, "m1")
                         .safe())

@@ -61,13 +61,13 @@ class PatroniFailoverTest {
     void anAbsentSynchronousStandbyIsNamedBeforeAFailover(String recording) {
         List<RankedCause> withFailover = Replayed.of("recordings/patroni/" + recording).incidents().stream()
                 .flatMap(incident -> incident.causes().stream())
-                .filter(cause -> cause.next().contains("patronictl failover"))
+                .filter(cause -> cause.next().contains("quorumwatch recover"))
                 .toList();
 
         assertThat(withFailover).isNotEmpty().allSatisfy(cause -> {
             assertThat(cause.firstStep().text()).contains("start pg-2 (it was a synchronous standby)");
-            assertThat(cause.next()).containsSubsequence("start pg-2", "patronictl failover --candidate pg-3");
-            assertThat(cause.next()).containsOnlyOnce("patronictl failover");
+            assertThat(cause.next()).containsSubsequence("start pg-2", "quorumwatch recover");
+            assertThat(cause.next()).containsOnlyOnce("quorumwatch recover");
         });
     }
 

@@ -91,7 +91,7 @@ class ServiceNeedsTest {
         assertThat(replayed.incidentAt(40).impact().service()).isEqualTo(Impact.Service.UNKNOWN);
         assertThat(replayed.incidentAt(60).impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
         assertThat(replayed.incidentAt(60).severity().pages()).isTrue();
-        assertThat(replayed.incidentAt(60).firstCause().next()).contains("patronictl failover");
+        assertThat(replayed.incidentAt(60).firstCause().next()).contains("quorumwatch recover");
         assertThat(replayed.fired()).doesNotContain("replay-stalled");
     }
 }

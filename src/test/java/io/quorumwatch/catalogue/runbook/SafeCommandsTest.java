@@ -133,9 +133,8 @@ class SafeCommandsTest {
     void everyRiskyCommandComesWithItsPrecaution() {
         Map<String, String> precautions = Map.of(
                 "`[^`]* defrag", "`df [^`]*`.* defrag",
-                "`etcd\\w+ snapshot restore", "--bump-revision \\d+ --mark-compacted",
-                "`etcdctl member add", "member add \\S+ --learner",
-                "`etcdctl member remove[^`]*member add", "&& etcdctl member add.*Once it has succeeded, move");
+                "`etcdctl member remove[^`]*member add",
+                        "&& etcdctl member add.*Once it has succeeded, move.*--wal-dir");
         precautions.forEach((risk, precaution) -> assertThat(remedies())
                 .extracting(Remedy::template)
                 .filteredOn(text -> COMMAND.matcher(text)

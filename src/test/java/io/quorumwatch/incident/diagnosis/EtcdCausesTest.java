@@ -82,8 +82,7 @@ class EtcdCausesTest {
     @Test
     void corruptMemberIsReplacedAfterABackupAndBeforeTheDisarm() {
         assertThat(latest("corrupt-alarm").firstCause().next())
-                .containsSubsequence(
-                        "at m0", "snapshot save", "hashkv", "member remove", "member add m2", "alarm disarm")
+                .containsSubsequence("at m0", "snapshot save", "hashkv", "member remove", "member add", "alarm disarm")
                 .containsPattern("member remove [0-9a-f]+ &&");
     }
 

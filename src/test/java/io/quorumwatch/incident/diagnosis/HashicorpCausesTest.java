@@ -34,8 +34,8 @@ class HashicorpCausesTest {
     @CsvSource(delimiter = '|', textBlock = """
             vault/default-telemetry    | metrics-disabled     | prometheus_retention_time;unauthenticated_metrics_access
             vault/rate-limited         | scrapes-rate-limited | rate_limit_exempt_paths
-            vault/removed-node         | node-removed         | cannot be unsealed;snapshot save;directory aside;raft join
-            vault/uninitialized        | node-uninitialized   | data volume;raft join;Do not run `vault operator init`
+            vault/removed-node         | node-removed         | cannot be unsealed;keep a copy;quorumwatch recover
+            vault/uninitialized        | node-uninitialized   | data volume;quorumwatch recover;Do not run `vault operator init`
             vault/leader-disk-full     | network-partition    | check the disk of vault-3
             nomad/empty-data-directory | member-restarted     | why it restarted
             nomad/connection-limit     | connections-failing  | http_max_conns_per_client
@@ -89,7 +89,7 @@ class HashicorpCausesTest {
                 .firesFor("m3", "node-removed")
                 .ranking()
                 .advises("node-removed", "keep its data")
-                .saysNothingOf("directory aside");
+                .saysNothingOf("quorumwatch recover");
     }
 
     @Test
@@ -140,8 +140,8 @@ class HashicorpCausesTest {
             consul | member-stopped.removed  | server_rejoin_age_max
             consul | quorum-lost.first       | server_rejoin_age_max
             consul | connections-failing     | http_max_conns_per_client
-            consul | member-never-joined     | list-peers && consul join
-            nomad  | member-never-joined     | list-peers && nomad server join
+            consul | member-never-joined     | can lose data
+            nomad  | member-never-joined     | can lose data
             nomad  | unmonitored-member-down | before Nomad 1.8
             nomad  | autopilot-unhealthy     | before Nomad 1.8
             """)

@@ -50,7 +50,7 @@ class OwnClusterTest {
                 .begins(WRONG_GROUP, VERY_LIKELY, "m3")
                 .knows(WRONG_GROUP, "of which it is the only member")
                 .proves(WRONG_GROUP)
-                .advises(WRONG_GROUP, "etcdctl member add m3");
+                .advises(WRONG_GROUP, "--lost m3");
     }
 
     @Test

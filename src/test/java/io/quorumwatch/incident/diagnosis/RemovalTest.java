@@ -35,7 +35,7 @@ class RemovalTest {
         stops(listed().signal(Signal.COMMITTEE_SIZE, 3, "m1").passes(30).signal(Signal.COMMITTEE_SIZE, 2, "m1"))
                 .ranking()
                 .knows(MEMBER_STOPPED, REMOVED)
-                .advises(MEMBER_STOPPED, "etcdctl member add m3");
+                .advises(MEMBER_STOPPED, "--lost m3");
     }
 
     /** {@code member remove}, then {@code member add} of another one, which has not been started yet. */

@@ -58,12 +58,8 @@ class GrayFailuresTest {
 
         assertThat(run.firingAt(40)).contains("crash-loop");
         assertThat(onlyStep(run, 40, 142, "crash-loop"))
-                .containsSubsequence(
-                        "Search the log of m0",
-                        "snapshot save",
-                        "etcdctl member remove 88",
-                        "etcdctl member add m0 --peer-urls=http://10.77.3.1:2380");
-        assertThat(causes(run, 155, END)).noneMatch(cause -> cause.next().contains("member remove"));
+                .containsSubsequence("Search the log of m0", "Keep a copy", "quorumwatch recover", "--lost m0");
+        assertThat(causes(run, 155, END)).noneMatch(cause -> cause.next().contains("Only if the data is gone"));
     }
 
     /** m0 is added again at second 25 and started as a new cluster; it is corrected at 112. */
