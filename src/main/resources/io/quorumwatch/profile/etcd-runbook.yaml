@@ -121,7 +121,7 @@ causes:
           - - If this frees too little, the quota is too small.
             - &raise-quota >-
               Raise --quota-backend-bytes if the disks have room. Apply it to one member at a time, each only when
-              `etcdctl get health` succeeds on all other voters.
+              `etcdctl get health` succeeds on all other voters (https://etcd.io/docs/v3.5/op-guide/maintenance/).
             - Then disarm again.
         action: {repair: clients, of: none}
         then: [{run: backup}, {run: compact}, {run: defragment, of: voters}, {run: disarm}, {run: raise-quota, of: voters}, {restart: voters}]

@@ -301,7 +301,8 @@ rules:
     remedy: >-
       Run `SELECT pg_is_wal_replay_paused()` on {member}, and look in its pg_stat_activity for long transactions, which block replay. End
       them, or run `SELECT pg_wal_replay_resume()`. Otherwise check its disk with `iostat -x 1 5`. If the delay is intended, give the node
-      the tag nofailover.
+      the tag nofailover. A pause can be deliberate, to keep a mistake from being replayed:
+      https://www.postgresql.org/docs/current/functions-admin.html
     action: {inspect: [status, clients]}
     then: [{run: resume-replay}, {inspect: disk}]
   replay-behind:

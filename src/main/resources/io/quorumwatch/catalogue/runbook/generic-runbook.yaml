@@ -539,7 +539,7 @@ causes:
       brief: Find out who disabled the database on {host}, and whether that work is over. The full procedure enables it.
       step: >-
         {detail.error} Find out who disabled that database on {host}, and why. If that work is over, run `ENABLE DATABASE_NAME;` in PgBouncer's
-        admin console.
+        admin console: https://www.pgbouncer.org/usage.html
       action: {inspect: configuration}
       then: {run: enable-pool}
   client-requests-failing:

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,6 +33,20 @@ class RecoveryBookTest {
                         .plans()
                         .values())
                 .allMatch(plan -> !plan.links().isEmpty());
+    }
+
+    @Test
+    void theManualsExampleReplacesAStepOfTheInheritedPlans() throws IOException, InvalidConfigException {
+        String example = Files.readString(Path.of("src/docs/extending/recovery-plans.md"))
+                .split("```(yaml)?", -1)[1];
+
+        RecoveryBook book =
+                RecoveryBook.of(CustomProfiles.with(example).profile("custom").catalogue());
+
+        assertThat(book.plans().values())
+                .isNotEmpty()
+                .allSatisfy(plan -> assertThat(plan.steps())
+                        .anyMatch(step -> String.valueOf(step.command()).contains("suspend-processes")));
     }
 
     @ParameterizedTest

@@ -1,11 +1,15 @@
 package io.quorumwatch.health.recovery;
 
+import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -13,6 +17,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.TestClusters;
 import java.net.URI;
@@ -36,6 +41,7 @@ final class LossyCluster {
     private final List<Peer> list = new ArrayList<>();
     private ClusterState state;
     private LastKnownMembers known;
+    private VerdictTable verdicts = VerdictTable.EMPTY;
     private Instant now = Instant.parse("2026-05-01T12:00:00Z");
 
     LossyCluster(String profile, int size) {
@@ -190,6 +196,24 @@ final class LossyCluster {
         return this;
     }
 
+    LossyCluster reports(String condition, String subject, VerdictState result, Map<String, Object> evidence) {
+        verdicts = verdicts.with(VerdictUpdate.of(
+                VerdictUpdate.Kind.FOREIGN,
+                new Verdict(
+                        "kv",
+                        Concern.MEMBER,
+                        condition,
+                        subject,
+                        result,
+                        result,
+                        Severity.WARNING,
+                        now,
+                        now,
+                        condition,
+                        evidence)));
+        return this;
+    }
+
     /** Only the stored members outlast this. */
     @CanIgnoreReturnValue
     LossyCluster restartAgent() {
@@ -208,7 +232,7 @@ final class LossyCluster {
 
     RecoveryAdvice advise(RecoveryRequest request) {
         return RecoveryPlanner.advise(
-                new ClusterSnapshot(state, VerdictTable.EMPTY, List.of(), now, true),
+                new ClusterSnapshot(state, verdicts, List.of(), now, true),
                 LastKnownMembers.next(known, state, now),
                 request,
                 now);

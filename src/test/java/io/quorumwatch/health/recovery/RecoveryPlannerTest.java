@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
+import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.health.recovery.RecoveryAdvice.Refusal;
 import io.quorumwatch.health.recovery.RecoveryAdvice.Step;
 import io.quorumwatch.testing.Seeds;
@@ -288,6 +290,34 @@ class RecoveryPlannerTest {
         assertThat(consul.reason()).isEqualTo(Loss.NO_SURVIVOR);
         assertThat(consul.steps()).isEmpty();
         assertThat(consul.links()).isNotEmpty();
+    }
+
+    @Test
+    void statesTheAgeOfAWatchedBackup() {
+        LossyCluster cluster = new LossyCluster("vault", 1)
+                .stop("m0")
+                .reports(
+                        ClusterOptions.Backup.CONDITION,
+                        null,
+                        VerdictState.OK,
+                        Map.of("last_backup_at", "2026-05-01T10:00:20Z"));
+
+        assertThat(cluster.lost("m0").facts().get(0))
+                .startsWith("The newest backup is 2 h")
+                .contains("2026-05-01 10:00:20 UTC");
+    }
+
+    @Test
+    void aLostDcsNeedsItsOwnOptionAndAnUnreachableDcs() {
+        RecoveryRequest lostDcs = new RecoveryRequest(List.of(), List.of(), null, true, false);
+        LossyCluster cluster = new LossyCluster("patroni", 2);
+        assertThat(cluster.advise(lostDcs).reason()).isEqualTo(Refusal.DCS_WORKS);
+
+        cluster = cluster.reports("dcs-unreachable", "m1", VerdictState.FIRING, Map.of());
+
+        assertThat(cluster.lost().reason()).isEqualTo(Refusal.DCS_DOWN);
+        assertThat(keys(cluster.advise(lostDcs)))
+                .containsSubsequence("stop-source", "stop-others", "copy-data", "start-dcs", "start-source");
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.quorumwatch.integration.servers;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.Programs;
 import io.vertx.core.json.JsonObject;
@@ -36,10 +40,22 @@ class NomadIT {
                     .with("{bearer-token-file: token, write-check: true}")
                     .assertPasses("read", "write");
 
-            node.run(nomad, "operator scheduler set-config -reject-job-registration=true");
+            node.run(nomad, "operator scheduler set-config -reject-job-registration=true -pause-eval-broker=true");
             new Monitoring(page, node, ports.get(0))
                     .with("{bearer-token-file: token, thresholds: {jobs-rejected: {warning: 0s}}}")
                     .assertWarns("jobs-rejected");
+
+            Runbook runbook = Runbook.of(Profiles.load().profile("nomad").catalogue());
+            for (String condition : List.of("jobs-rejected", "broker-paused")) {
+                String command =
+                        runbook.remedies().get(condition).get(0).template().split("`", -1)[1];
+                node.run(nomad, command.substring("nomad ".length()));
+            }
+            assertThat(new JsonObject(node.run(nomad, "operator scheduler get-config -json"))
+                            .getJsonObject("SchedulerConfig")
+                            .getMap())
+                    .containsEntry("RejectJobRegistration", false)
+                    .containsEntry("PauseEvalBroker", false);
         }
     }
 

@@ -52,10 +52,11 @@ final class RecoveryAgent implements AutoCloseable {
                 .json();
     }
 
-    String print(String options) {
+    /** The output of a command for the lab's cluster. */
+    String print(String command, String options) {
         return Commands.output(
-                "QUORUMWATCH_CACHE=none QUORUMWATCH_JAR='%s' QUORUMWATCH_JAVA_OPTIONS='%s' '%s' recover lab --url %s%s",
-                Programs.jar(), JAVA_OPTIONS, Programs.scripts().resolve("quorumwatch"), ADDRESS, options);
+                "QUORUMWATCH_CACHE=none QUORUMWATCH_JAR='%s' QUORUMWATCH_JAVA_OPTIONS='%s' '%s' %s lab --url %s%s",
+                Programs.jar(), JAVA_OPTIONS, Programs.scripts().resolve("quorumwatch"), command, ADDRESS, options);
     }
 
     boolean isHealthyWith(int voters) {

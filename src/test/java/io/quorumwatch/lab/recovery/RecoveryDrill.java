@@ -11,6 +11,7 @@ public record RecoveryDrill(String name, int size, Consumer<Scene> script) {
     /** The leader and two followers are lost, and one survivor has missed the last writes. */
     public static final RecoveryDrill TWO_OF_FIVE = new RecoveryDrill("two-of-five", 5, scene -> {
         List<Host> lost = loseThreeOfFive(scene);
+        scene.expectSuggestion(lost);
         scene.follow("lost-majority", scene.option("lost", lost));
     });
 

@@ -130,6 +130,15 @@ public final class Scene implements AutoCloseable {
         }
     }
 
+    /** Waits until {@code explain} ends with the command for these members. */
+    public void expectSuggestion(List<Host> lost) {
+        String command = "quorumwatch recover lab" + option("lost", lost).replace('=', ' ');
+        Time.require("explain ends with " + command, PATIENCE, () -> {
+            Time.sleep(Duration.ofSeconds(5));
+            return agent.print("explain", "").strip().endsWith(command);
+        });
+    }
+
     public void restartAgent() {
         agent.restart();
     }
@@ -169,7 +178,7 @@ public final class Scene implements AutoCloseable {
         // A dead leader's last packets can still reach a member that was cut off, which then reports a leader again.
         Time.sleep(Duration.ofSeconds(5));
         JsonNode plan = await(reason, options);
-        String printed = agent.print(options);
+        String printed = agent.print("recover", options);
         log.accept("\n" + printed);
         if (plan.path("steps").isEmpty()) {
             throw new IllegalStateException("the plan has no steps");
