@@ -335,7 +335,7 @@ remedies:
         stop {member} and copy its data directory as a backup.
       destructive: >-
         Then start {member} once with --force-new-cluster, and take that flag out of its settings again. Before etcd 3.5.22 and 3.6.1, the
-        removed member can return after an upgrade, so check `etcdctl member list` then.
+        removed member can return after an upgrade, so check the member list then.
       action: {start: none}
       then: [{run: backup}, {run: force-new-cluster}, {restart: member}]
     - if: [quorum-margin]
