@@ -27,7 +27,7 @@ class QuietMinuteVertxTest {
                             "deliveries of a state", 162,
                             "verdict updates", 60,
                             "copies of the report", 120,
-                            "probe requests", 90));
+                            "probe requests", 66));
         }
     }
 

@@ -32,7 +32,7 @@ final class EtcdApi implements ProbePlan.MemberList {
     /** Replaces /health over gRPC: a linearizable count of the key {@code health}. */
     static final Request READ = new Request("read", "v3/kv/range", "{\"key\":\"aGVhbHRo\",\"count_only\":true}");
 
-    /** Goes through the Raft log, which also exposes a stalled apply loop on an idle cluster. */
+    /** Goes through the Raft log, so on an idle cluster it also exposes a stalled apply loop, here or in any later linearizable read. */
     static final Request ALARMS = new Request("alarms", "v3/maintenance/alarm", "{\"action\":\"GET\"}");
 
     private static final TokenLogin LOGIN = new TokenLogin(
@@ -81,6 +81,20 @@ final class EtcdApi implements ProbePlan.MemberList {
     @Override
     public Request request() {
         return MEMBERS;
+    }
+
+    @Override
+    public List<Request> consensusRequests() {
+        return List.of(ALARMS);
+    }
+
+    @Override
+    public @Nullable String steadyState(ProbeResult result) {
+        ProbeReport report = ProbeReport.of(result);
+        return Objects.equals(report.healthy(), true) && List.of().equals(report.alarms()) && report.members() != null
+                ? report.clusterId()
+                        + parse(result.responses().get(MEMBERS.name())).path("members")
+                : null;
     }
 
     @Override

@@ -76,7 +76,7 @@ public final class Runner {
         return result.future();
     }
 
-    /** Schedules the first run, unless one is requested before. */
+    /** Schedules the next periodic run, unless one is running or requested. */
     public void startIn(Duration delay) {
         scheduleNext(delay);
     }
@@ -87,6 +87,11 @@ public final class Runner {
         requested = promise;
         scheduleNext(Duration.ZERO);
         return promise.future();
+    }
+
+    /** Whether a caller of {@link #runSoon} waits for the next run. */
+    public boolean isRequested() {
+        return requested != null;
     }
 
     /** Closes the connections of the current run, whose task gets no result. */

@@ -61,6 +61,8 @@ final class BodyTap extends ChannelInboundHandlerAdapter {
                 && content.decoderResult().isSuccess()) {
             lend(content, reader);
             if (content instanceof LastHttpContent last) {
+                // The reader would keep the parsed response in memory until the next scrape.
+                reader = null;
                 context.fireChannelRead(last.replace(Unpooled.EMPTY_BUFFER));
             }
         } else {

@@ -34,6 +34,7 @@ public final class ClusterChecks {
     private final LookReader reader;
     private final ScrapeSettings settings;
     private final Runner.Settings runs;
+    private final ProbeTurns turns = new ProbeTurns();
     private @Nullable Connector connector;
 
     public ClusterChecks(
@@ -71,6 +72,7 @@ public final class ClusterChecks {
                 every == null ? cluster.options().reconnectEvery() : every,
                 runs.withTimeout(atLeast(every == null ? CONNECTION_TEST_TIMEOUT : Checker.TIMEOUT)),
                 peers,
+                turns,
                 onChange);
     }
 
@@ -133,7 +135,7 @@ public final class ClusterChecks {
     private Connector connector() {
         if (connector == null) {
             // Connecting must not time out before a postponed deadline.
-            connector = new Connector(vertx, Checker.TIMEOUT.plusSeconds(Runner.MAX_POSTPONEMENTS), settings);
+            connector = new Connector(vertx, Checker.TIMEOUT.plusSeconds(Runner.MAX_POSTPONEMENTS), settings, cluster);
         }
         return connector;
     }

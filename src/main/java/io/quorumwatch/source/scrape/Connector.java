@@ -6,6 +6,10 @@ import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.OwnCertificates;
 import io.quorumwatch.client.Requests;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ClusterOptions;
+import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.check.HttpSession;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -22,11 +26,16 @@ import io.vertx.core.http.RequestOptions;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Opens connections to the members of one cluster. There is no pool: each member owns its one connection, because the pool of Vert.x
  * would queue looks without bound, and would keep to itself when an idle connection closes, which is the best news we get.
+ *
+ * <p>Clusters with the same timeout and TLS files share one HTTP client, so the owner of a connection must close it.
  */
 final class Connector {
 
@@ -74,6 +83,7 @@ final class Connector {
     private final Duration timeout;
     private final ScrapeSettings settings;
     private final String accept;
+    private final String clientName;
 
     /** Created on first use, because most clusters need none. */
     private @Nullable GrpcConnector grpc;
@@ -81,7 +91,8 @@ final class Connector {
     /**
      * @param timeout the deadline of a look; no attempt to connect goes on for longer
      */
-    Connector(Vertx vertx, Duration timeout, ScrapeSettings settings) {
+    Connector(Vertx vertx, Duration timeout, ScrapeSettings settings, ClusterConfig cluster) {
+        this.clientName = "quorumwatch " + timeout + tlsFiles(cluster);
         this.vertx = vertx;
         this.timeout = timeout;
         this.settings = settings;
@@ -90,6 +101,8 @@ final class Connector {
         this.ownCertificates = new OwnCertificates(vertx, access);
         this.client = vertx.createHttpClient(
                 new HttpClientOptions()
+                        .setShared(true)
+                        .setName(clientName)
                         .setProtocolVersion(HttpVersion.HTTP_1_1)
                         .setConnectTimeout((int) timeout.toMillis())
                         .setReceiveBufferSize(RECEIVE_BYTES)
@@ -106,11 +119,26 @@ final class Connector {
         this.timeout = shared.timeout;
         this.settings = shared.settings;
         this.accept = accept;
+        this.clientName = shared.clientName;
         this.access = shared.access;
         this.ownCertificates = shared.ownCertificates;
         this.client = shared.client;
         this.requests = shared.requests;
         this.addresses = shared.addresses;
+    }
+
+    /** A client caches only 256 TLS contexts, so clusters that each have their own certificates must not share one. */
+    private static List<String> tlsFiles(ClusterConfig cluster) {
+        return Stream.of(
+                        cluster.members().stream().map(MemberConfig::access),
+                        Stream.ofNullable(cluster.discover()).map(DiscoverConfig::access),
+                        Stream.ofNullable(cluster.options().writeCheck()).map(ClusterOptions.WriteCheck::access))
+                .flatMap(Function.identity())
+                .filter(MemberConfig.Access::speaksTls)
+                .map(access -> access.caFile() + " " + access.identity())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** A view whose requests accept JSON. It is closed with this connector. */
@@ -147,7 +175,7 @@ final class Connector {
     /** Like {@link #openForSession}, for the gRPC API on the endpoint's host. */
     Future<HttpSession.Connection> openForGrpc(Endpoint endpoint, ProbePlan.Grpc api) {
         if (grpc == null) {
-            grpc = new GrpcConnector(vertx, access);
+            grpc = new GrpcConnector(vertx, access, clientName);
         }
         return endpoint.host().isEmpty()
                 ? noAddress()
@@ -186,7 +214,7 @@ final class Connector {
         return new Opened(connection, scrape, BodyTap.of(itself));
     }
 
-    /** Closes every connection. */
+    /** Releases the shared clients. */
     Future<Void> close() {
         return grpc == null
                 ? client.close()

@@ -23,9 +23,11 @@ final class GrpcConnector {
     private final Requests requests;
     private final MemberAddresses addresses;
 
-    GrpcConnector(Vertx vertx, AccessFiles files) {
-        HttpClientAgent client =
-                vertx.createHttpClient(GrpcCall.clientOptions().setConnectTimeout((int) CONNECT_TIMEOUT.toMillis()));
+    GrpcConnector(Vertx vertx, AccessFiles files, String clientName) {
+        HttpClientAgent client = vertx.createHttpClient(GrpcCall.clientOptions()
+                .setShared(true)
+                .setName(clientName + " grpc")
+                .setConnectTimeout((int) CONNECT_TIMEOUT.toMillis()));
         requests = new Requests(client, files);
         addresses = new MemberAddresses(vertx, client);
     }

@@ -75,7 +75,7 @@ final class MemberFetcher {
                     filtered.put(keep, new IntakePool(PageFormat.NONE, () -> new JsonListFilter(keep), large));
                 }
             }
-            Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings);
+            Connector connector = new Connector(vertx, cluster.scrapeTimeout(), settings, cluster);
             return new Shared(
                     cluster,
                     reader,

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.check.Runner;
@@ -7,8 +8,12 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,25 +27,42 @@ final class MemberProber {
 
     private final Duration interval;
     private final PeerCertificates peers;
+    private final ProbeTurns turns;
     private final AgentClock clock;
     private final Runnable onChange;
     private final Probe probe;
     private final Runner runner;
     private final BooleanSupplier overloaded;
     private @Nullable ProbeResult latest;
+    private @Nullable String steadyState;
+
+    /** Another member's whole probe, whose cluster-wide responses stand for the next periodic probe of this one. */
+    private @Nullable ProbeResult followed;
+
+    private boolean first;
+    private boolean running;
+    private Instant startedAt = Instant.MIN;
     private boolean suspended;
     private int ignoredTimeouts;
 
     /** {@code onChange} runs when probes start or stop failing, and for the first result after an outage. */
-    MemberProber(Probe probe, Duration interval, Runner.Settings settings, PeerCertificates peers, Runnable onChange) {
+    MemberProber(
+            Probe probe,
+            Duration interval,
+            Runner.Settings settings,
+            PeerCertificates peers,
+            ProbeTurns turns,
+            Runnable onChange) {
         this.probe = probe;
         this.interval = interval;
         this.peers = peers;
+        this.turns = turns;
         this.clock = settings.clock();
         this.onChange = onChange;
         overloaded = settings.overloaded();
         runner = new Runner(settings, this::run);
         runner.startIn(interval);
+        turns.add(this);
     }
 
     @Nullable
@@ -57,8 +79,15 @@ final class MemberProber {
         return runner.runSoon();
     }
 
+    /** Like {@link #probeSoon}, without the consensus requests: the member's first result waits for this probe. */
+    Future<Void> probeFirst() {
+        first = !runner.isRequested();
+        return probeSoon();
+    }
+
     /** Like {@link #probeSoon}, and also checks the peer certificates. */
     Future<Void> refresh() {
+        first = false;
         // Restart advice must see every failure.
         ignoredTimeouts = MAX_IGNORED_TIMEOUTS;
         peers.expedite(clock.wall());
@@ -82,16 +111,45 @@ final class MemberProber {
         }
     }
 
+    /** See {@link ProbePlan.MemberList#steadyState}. It is also null while scrapes fail, and from a failed probe until a whole one passes. */
+    @Nullable
+    String steadyState() {
+        return suspended || latest == null ? null : steadyState;
+    }
+
+    /** Whether a probe is running, or is about to follow another member's. */
+    boolean isProbing() {
+        return running || followed != null;
+    }
+
+    /** Probes now, without the cluster-wide requests, unless this member had its probe of that round. */
+    void follow(ProbeResult whole) {
+        if (!running
+                && !startedAt
+                        .plus(interval.dividedBy(2))
+                        .isAfter(whole.connection().at())) {
+            followed = whole;
+            runner.startIn(Duration.ZERO);
+        }
+    }
+
     void stop() {
+        turns.remove(this);
         runner.stop();
     }
 
     private Future<Duration> run(Runner.Run run) {
+        ProbeResult shared = run.isRequested() || steadyState() == null ? null : followed;
+        followed = null;
         if (suspended && !run.isRequested()) {
             return Future.succeededFuture(interval);
         }
         boolean startedOverloaded = overloaded.getAsBoolean();
-        return probe.run(run).map(result -> {
+        List<ProbePlan.Request> omitted = omittedRequests(shared != null);
+        first = false;
+        running = true;
+        startedAt = run.startedAt();
+        return probe.run(run, omitted).andThen(ended -> running = false).map(result -> {
             // A caller that waits for this probe must not be left with an earlier success.
             boolean mayIgnore = (latest == null || !run.isRequested()) && ignoredTimeouts < MAX_IGNORED_TIMEOUTS;
             if (!mayBeOwnTimeout(result)) {
@@ -100,9 +158,58 @@ final class MemberProber {
                 ignoredTimeouts++;
                 return Runner.RETRY_DELAY;
             }
-            store(result);
-            return failed(latest) ? Collections.min(List.of(Runner.RETRY_DELAY, interval)) : interval;
+            if (shared == null) {
+                storeWhole(result);
+            } else {
+                steadyState = failed(result) ? null : steadyState;
+                store(withMemberList(result, shared));
+            }
+            return failed(latest)
+                    ? Collections.min(List.of(Runner.RETRY_DELAY, interval))
+                    : interval.plus(turns.schedule(this));
         });
+    }
+
+    private List<ProbePlan.Request> omittedRequests(boolean follows) {
+        ProbePlan.MemberList list = probe.plan().memberList();
+        if (list == null || !(first || follows)) {
+            return List.of();
+        }
+        List<ProbePlan.Request> omitted = new ArrayList<>(list.consensusRequests());
+        if (follows) {
+            omitted.add(list.request());
+        }
+        return omitted;
+    }
+
+    /** The result takes the time of the list, because restart advice decides by that time whether it is fresh. */
+    private ProbeResult withMemberList(ProbeResult own, ProbeResult whole) {
+        ProbePlan.MemberList list = probe.plan().memberList();
+        Connection opened = own.connection();
+        if (list == null || opened.failure() != null) {
+            return own;
+        }
+        Map<String, ProbeResult.Response> responses = new HashMap<>(own.responses());
+        responses.computeIfAbsent(list.request().name(), whole.responses()::get);
+        return new ProbeResult(
+                new Connection(
+                        whole.connection().at(),
+                        null,
+                        null,
+                        opened.certificateExpiry(),
+                        opened.clientCertificateExpiry()),
+                responses);
+    }
+
+    private void storeWhole(ProbeResult result) {
+        ProbePlan.MemberList list = probe.plan().memberList();
+        List<URI> peerUrls = list == null ? null : list.tlsPeerUrls(result);
+        if (peerUrls != null) {
+            peers.listed(peerUrls, clock.wall());
+        }
+        steadyState = list == null || failed(result) ? null : list.steadyState(result);
+        store(result);
+        turns.onWholeProbe(this, result);
     }
 
     private void store(ProbeResult result) {
@@ -111,11 +218,6 @@ final class MemberProber {
         }
         boolean changed = failed(result) != failed(latest) || (latest == null && addsInformation());
         latest = result;
-        ProbePlan.MemberList list = probe.plan().memberList();
-        List<URI> peerUrls = list == null ? null : list.tlsPeerUrls(result);
-        if (peerUrls != null) {
-            peers.listed(peerUrls, clock.wall());
-        }
         if (failed(result)) {
             peers.expedite(clock.wall());
         }

@@ -23,7 +23,6 @@ final class Probe {
     private final Connector connector;
     private final Endpoint target;
     private final ProbePlan plan;
-    private final List<Request> requests;
     private final HttpMethod connectionTest;
     private final HttpSession session;
     private @Nullable Instant certificateExpiry;
@@ -34,7 +33,6 @@ final class Probe {
         this.connector = connector;
         this.target = plan.grpc() == null ? target : plan.grpc().of(target);
         this.plan = plan;
-        this.requests = plan.requests();
         this.connectionTest = connectionTest;
         session = new HttpSession(plan.login());
     }
@@ -45,11 +43,19 @@ final class Probe {
 
     /** Whether a probe shows more than the first scrape on a new connection does. */
     boolean addsInformation() {
-        return target.tls() || !requests.isEmpty();
+        return target.tls() || !plan.requests().isEmpty();
     }
 
     /** The future never fails. After an error, the result has the responses received so far. */
     Future<ProbeResult> run(Runner.Run run) {
+        return run(run, List.of());
+    }
+
+    /** Like {@link #run(Runner.Run)}, without some of the requests. */
+    Future<ProbeResult> run(Runner.Run run, List<Request> omitted) {
+        List<Request> requests = plan.requests().stream()
+                .filter(request -> !omitted.contains(request))
+                .toList();
         HttpSession.Exchange exchange = session
         .new Exchange(
                 run,
@@ -60,7 +66,7 @@ final class Probe {
         Map<String, Response> responses = new HashMap<>();
         return run.limit(() -> requests.isEmpty()
                         ? exchange.send(connectionTest, target.path(), null).<Void>mapEmpty()
-                        : sendRemaining(exchange, responses))
+                        : sendRemaining(exchange, requests, responses))
                 .map(done -> new ProbeResult(connection(run.startedAt(), null), responses))
                 .recover(thrown -> connector
                         .explain(classify(thrown, exchange), target, run.startedAt())
@@ -94,7 +100,8 @@ final class Probe {
                 });
     }
 
-    private Future<Void> sendRemaining(HttpSession.Exchange exchange, Map<String, Response> responses) {
+    private static Future<Void> sendRemaining(
+            HttpSession.Exchange exchange, List<Request> requests, Map<String, Response> responses) {
         if (responses.size() >= requests.size()) {
             return Future.succeededFuture();
         }
@@ -102,7 +109,9 @@ final class Probe {
         return exchange.send(request.json() == null ? HttpMethod.GET : HttpMethod.POST, request.path(), request.json())
                 .compose(response -> {
                     responses.put(request.name(), recordable(exchange, response));
-                    return response.failure() == null ? sendRemaining(exchange, responses) : Future.succeededFuture();
+                    return response.failure() == null
+                            ? sendRemaining(exchange, requests, responses)
+                            : Future.succeededFuture();
                 });
     }
 

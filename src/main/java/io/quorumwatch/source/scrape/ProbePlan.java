@@ -110,6 +110,16 @@ public record ProbePlan(
         default @Nullable List<URI> tlsPeerUrls(ProbeResult result) {
             return null;
         }
+
+        /** The requests of the probe that go through consensus, and so have the same response from every member. */
+        default List<Request> consensusRequests() {
+            return List.of();
+        }
+
+        /** A text that is equal for healthy members with the same member list; null if the result shows a fault or has no list. */
+        default @Nullable String steadyState(ProbeResult result) {
+            return null;
+        }
     }
 
     /**

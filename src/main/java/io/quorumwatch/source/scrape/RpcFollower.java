@@ -74,7 +74,7 @@ final class RpcFollower {
         Path file = session.checkpointFile();
         checkpointer = file == null || state == null ? null : new Checkpointer(vertx, session, state, file, clock);
         scrapeTimeout = cluster.scrapeTimeout();
-        connector = new Connector(vertx, timeout(Lane.HEAD), settings);
+        connector = new Connector(vertx, timeout(Lane.HEAD), settings, cluster);
         fields = reader.wantedFamilies();
         this.settings =
                 new ScrapeSettings(MAX_RESPONSE_BYTES, settings.limits(), settings.gzip(), settings.userAgent(), 0);

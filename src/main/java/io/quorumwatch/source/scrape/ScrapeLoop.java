@@ -146,7 +146,7 @@ final class ScrapeLoop {
             start(false);
         } else {
             // The first reading includes a probe: otherwise a cluster with an armed alarm would start out as ready.
-            var unused = prober.probeSoon().onSuccess(probed -> {
+            var unused = prober.probeFirst().onSuccess(probed -> {
                 if (latest == null) {
                     start(false);
                 }

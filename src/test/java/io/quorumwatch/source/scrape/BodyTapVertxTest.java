@@ -28,7 +28,7 @@ class BodyTapVertxTest {
     void takesTheBodiesOfRealConnections(Vertx vertx) throws Exception {
         MemberConfig member =
                 FakeMember.start(vertx, FakeAnswer.page(ScrapeFixture.PAGE)).named("m1");
-        Connector connector = new Connector(vertx, Duration.ofSeconds(5), ScrapeFixture.SETTINGS);
+        Connector connector = ScrapeFixture.connector(vertx, Duration.ofSeconds(5));
         Promise<Bodies> asked = Promise.promise();
         vertx.runOnContext(ignored -> connector
                 .open(Endpoint.of(Objects.requireNonNull(member.metrics()), member.access()))

@@ -49,7 +49,7 @@ class MemberProberVertxTest {
             return Timers.of(vertx).after(millis, task);
         };
         Probe probe = new Probe(
-                new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
+                ScrapeFixture.connector(vertx, Waiting.LIMIT),
                 Endpoint.of(URI.create(member.url() + "/metrics"), MemberConfig.Access.PLAIN),
                 Profiles.load().readerFor(cluster).probes(),
                 HttpMethod.HEAD);
@@ -70,7 +70,7 @@ class MemberProberVertxTest {
                 .await()
                 .actualPort();
         Probe probe = new Probe(
-                new Connector(vertx, Duration.ofMillis(500), ScrapeFixture.SETTINGS),
+                ScrapeFixture.connector(vertx, Duration.ofMillis(500)),
                 Endpoint.of(URI.create("https://127.0.0.1:" + port + "/"), MemberConfig.Access.PLAIN),
                 ProbePlan.CONNECTION_ONLY,
                 HttpMethod.GET);
@@ -79,6 +79,7 @@ class MemberProberVertxTest {
                 Duration.ofHours(1),
                 new Runner.Settings(Timers.of(vertx), new SystemClock(), Waiting.LIMIT, () -> overloaded),
                 new PeerCertificates(url -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
+                new ProbeTurns(),
                 () -> {});
         Context context = vertx.getOrCreateContext();
 
@@ -95,7 +96,7 @@ class MemberProberVertxTest {
         SkippingTime time = new SkippingTime(vertx);
         FakeMember member = FakeMember.start(vertx, FakeAnswer.page(""));
         Probe probe = new Probe(
-                new Connector(vertx, Waiting.LIMIT, ScrapeFixture.SETTINGS),
+                ScrapeFixture.connector(vertx, Waiting.LIMIT),
                 Endpoint.of(member.metrics(), MemberConfig.Access.PLAIN),
                 ProbePlan.CONNECTION_ONLY,
                 HttpMethod.GET);
@@ -104,6 +105,7 @@ class MemberProberVertxTest {
                 Duration.ofHours(1),
                 new Runner.Settings(time, time, Waiting.LIMIT, () -> true),
                 new PeerCertificates(url -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
+                new ProbeTurns(),
                 () -> {});
         Context context = vertx.getOrCreateContext();
 

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.testing.FakeAnswer;
@@ -215,6 +216,23 @@ class MemberScraperVertxTest {
         assertThat(scrape.nextLook("stays").failure()).isNull();
         assertThat(staying.connections()).isEqualTo(1);
         assertThat(scrape.looksSoFar()).noneMatch(look -> look.watched().equals("leaves"));
+    }
+
+    @Test
+    void theSharedClientOutlastsTheClusterThatCreatedIt(Vertx vertx) throws Exception {
+        FakeMember first = FakeMember.start(vertx, FakeAnswer.page(PAGE));
+        FakeMember second = FakeMember.start(vertx, FakeAnswer.page(PAGE).thenClose());
+        ClusterConfig staying = cluster("second", OFTEN, TIMEOUT, second.named("second"));
+        ScrapeFixture scrape = scraping(vertx, cluster("first", OFTEN, TIMEOUT, first.named("first")));
+        assertThat(scrape.nextLook("first").failure()).isNull();
+        scrape.apply(cluster("first", OFTEN, TIMEOUT, first.named("first")), staying);
+
+        scrape.apply(staying);
+
+        assertThat(first.isLeftAlone()).isTrue();
+        int connections = second.connections();
+        assertThat(scrape.nextLook(look -> look.failure() == null && second.connections() > connections + 1))
+                .isNotNull();
     }
 
     @Test

@@ -71,8 +71,7 @@ class ProbeVertxTest implements ScrapeObserver {
                         "GET /a/v3/",
                         "POST /a/v3/cluster/member/list",
                         "GET /a/health",
-                        "POST /a/v3/maintenance/status",
-                        "POST /a/v3/maintenance/alarm");
+                        "POST /a/v3/maintenance/status");
     }
 
     @Test

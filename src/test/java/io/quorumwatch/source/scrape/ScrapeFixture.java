@@ -10,6 +10,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.Sample;
+import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
@@ -123,6 +124,10 @@ final class ScrapeFixture {
 
     void apply(ClusterConfig... clusters) throws TimeoutException {
         scraper.apply(List.of(clusters)).await(Waiting.SECONDS, TimeUnit.SECONDS);
+    }
+
+    static Connector connector(Vertx vertx, Duration timeout) {
+        return new Connector(vertx, timeout, SETTINGS, TestClusters.of("kv", "etcd", Map.of(), "a"));
     }
 
     void undeploy() throws TimeoutException {

@@ -29,7 +29,7 @@ class TcpKeepAliveVertxTest {
         MemberConfig member =
                 FakeMember.start(vertx, FakeAnswer.page(ScrapeFixture.PAGE)).named("m1");
         Endpoint target = Endpoint.of(Objects.requireNonNull(member.metrics()), member.access());
-        Connector connector = new Connector(vertx, Duration.ofMinutes(1), ScrapeFixture.SETTINGS);
+        Connector connector = ScrapeFixture.connector(vertx, Duration.ofMinutes(1));
 
         Connector.Opened opened = await(OnContext.run(vertx.getOrCreateContext(), () -> connector.open(target)));
 
