@@ -1,8 +1,10 @@
 package io.quorumwatch.fleet;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.time.AgentClock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -16,6 +18,9 @@ public final class Deliveries {
     /** How long each agent in the ranking waits for the one before it. */
     static final Duration STANDBY_DELAY = Duration.ofSeconds(10);
 
+    /** The allowance for another agent's request to its receiver, and for the receipt to arrive here. */
+    static final Duration IN_FLIGHT = Duration.ofSeconds(5);
+
     private static final int MAX_RANK = 3;
     private static final int MAX_RECEIPTS = 4;
 
@@ -23,12 +28,19 @@ public final class Deliveries {
     private final Map<String, List<Instant>> receipts = new HashMap<>();
 
     private final Runnable onDelivery;
+    private final AgentClock clock;
     private @Nullable Incident current;
-    private int rank;
+
+    /** The agents that rank before this one; null while it joins, when all do. */
+    private @Nullable List<String> ahead;
+
+    private long heldUntilNanos;
     private boolean sent;
 
-    Deliveries(Runnable onDelivery) {
+    Deliveries(Runnable onDelivery, AgentClock clock) {
         this.onDelivery = onDelivery;
+        this.clock = clock;
+        heldUntilNanos = clock.nanos();
     }
 
     /** Whether the change at this time or a later one was delivered. */
@@ -48,7 +60,12 @@ public final class Deliveries {
 
     /** How long this agent waits for those that rank before it. */
     public synchronized Duration standbyDelay() {
-        return STANDBY_DELAY.multipliedBy(Math.max(0, Math.min(rank, MAX_RANK)));
+        return STANDBY_DELAY.multipliedBy(ahead == null ? 0 : Math.min(ahead.size(), MAX_RANK));
+    }
+
+    /** Whether this agent has just risen in rank, so that another one may be sending what is due here. */
+    public synchronized boolean awaitsReceipts() {
+        return clock.nanos() - heldUntilNanos < 0;
     }
 
     /** Records that the receiver has a change, and replicates that unless it was known. */
@@ -60,9 +77,34 @@ public final class Deliveries {
         }
     }
 
-    synchronized void update(@Nullable Incident latest, int position) {
+    synchronized void update(@Nullable Incident latest) {
         current = latest;
-        rank = position;
+    }
+
+    synchronized void onJoining() {
+        ahead = null;
+    }
+
+    /**
+     * After a promotion, this agent waits for one that it has overtaken, and for each that remains before it. The successor of an agent that
+     * has failed does not wait.
+     *
+     * @param active the other live agents that have joined
+     */
+    synchronized void rankBehind(List<String> before, Collection<String> active) {
+        List<String> previous = ahead;
+        ahead = before;
+        boolean overtakes = active.stream()
+                .anyMatch(agent -> !before.contains(agent) && (previous == null || previous.contains(agent)));
+        if (overtakes || (previous != null && before.size() < previous.size())) {
+            int senders = Math.min(before.size(), MAX_RANK) + (overtakes ? 1 : 0);
+            heldUntilNanos = clock.nanos() + IN_FLIGHT.multipliedBy(senders).toNanos();
+        }
+    }
+
+    /** This agent has opened an incident, of which no other can have a request in flight. */
+    synchronized void onOpened() {
+        heldUntilNanos = clock.nanos();
     }
 
     /** Adds the receipts of another agent at once, because some qualify others. */

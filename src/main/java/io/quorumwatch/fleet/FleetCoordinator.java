@@ -247,8 +247,7 @@ public final class FleetCoordinator extends VerticleBase {
 
     private SharedCluster cluster(String name) {
         return clusters.computeIfAbsent(
-                name,
-                key -> new SharedCluster(key, transport.self(), replicas, monitor, this::isContinued, clock.nanos()));
+                name, key -> new SharedCluster(key, transport.self(), replicas, monitor, this::isContinued, clock));
     }
 
     private boolean isContinued(String incidentId) {

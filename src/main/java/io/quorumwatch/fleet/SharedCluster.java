@@ -3,6 +3,7 @@ package io.quorumwatch.fleet;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.incident.journal.ClusterMemory;
+import io.quorumwatch.time.AgentClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -32,7 +33,7 @@ final class SharedCluster {
     private final UnwatchedRule unwatched = new UnwatchedRule();
     private final IncidentReplica incident = new IncidentReplica();
     private final AtomicBoolean changed = new AtomicBoolean(true);
-    private final Deliveries deliveries = new Deliveries(this::markChanged);
+    private final Deliveries deliveries;
 
     /** Includes agents that are gone: losing an agent must not look like removing its clusters. */
     private final Map<String, ClusterSpec> configuredBy = new HashMap<>();
@@ -49,14 +50,20 @@ final class SharedCluster {
 
     /** Creates the cluster; {@code isContinued} tests whether a cluster that this agent has configured has the incident of an id. */
     SharedCluster(
-            String name, String self, int replicas, LocalMonitor monitor, Predicate<String> isContinued, long nanos) {
+            String name,
+            String self,
+            int replicas,
+            LocalMonitor monitor,
+            Predicate<String> isContinued,
+            AgentClock clock) {
         this.isContinued = isContinued;
         this.name = name;
         this.self = self;
         this.replicas = replicas;
         this.monitor = monitor;
         ownership = new Ownership(name, self);
-        configuredNanos = nanos;
+        deliveries = new Deliveries(this::markChanged, clock);
+        configuredNanos = clock.nanos();
     }
 
     void configure(@Nullable ClusterSpec next) {
@@ -140,13 +147,20 @@ final class SharedCluster {
         }
         unwatched.update(!joining && opinions.isEmpty() && !isRemoved(), nanos);
         if (joining) {
+            deliveries.onJoining();
             return new ClusterEntry(spec, null, null, Map.of());
         }
-        int rank = notifiers().indexOf(self);
+        List<String> notifiers = notifiers();
+        int rank = notifiers.indexOf(self);
+        deliveries.rankBehind(notifiers.subList(0, rank), activePeers());
         if (rank == 0) {
+            boolean wasOpen = hasOpenIncident();
             mergeOpinions(now);
+            if (!wasOpen && hasOpenIncident()) {
+                deliveries.onOpened();
+            }
         }
-        publish(rank, own, now);
+        publish(own, now);
         boolean relay = rank == 0 || ownership.watch() != null;
         return new ClusterEntry(
                 spec, own, relay || isForgotten(entries) ? incident.current() : null, deliveries.receipts(relay));
@@ -188,6 +202,12 @@ final class SharedCluster {
                 .toList();
     }
 
+    private List<String> activePeers() {
+        return agents.keySet().stream()
+                .filter(agent -> !agent.equals(self) && !status(agent).joining())
+                .toList();
+    }
+
     private void mergeOpinions(Instant now) {
         SharedIncident current = incident.current();
         if (current != null && current.open() && isRemoved()) {
@@ -199,9 +219,9 @@ final class SharedCluster {
         }
     }
 
-    private void publish(int rank, @Nullable Opinion own, Instant now) {
+    private void publish(@Nullable Opinion own, Instant now) {
         SharedIncident current = incident.current();
-        deliveries.update(current == null ? null : current.incident(), rank);
+        deliveries.update(current == null ? null : current.incident());
         if (unwatched.firing() || (isRemoved() && current != null && !current.open())) {
             // The agents that had the cluster configured are gone, or were restarted without it.
             notifies = true;

@@ -49,6 +49,11 @@ public interface DeliveryGate {
         return Duration.ZERO;
     }
 
+    /** Whether this agent holds the cluster's notifications after a change of rank, because another may be sending them. */
+    default boolean awaitsReceipts(String cluster) {
+        return false;
+    }
+
     /** Whether there is a {@linkplain Receipts receipt} with this key for the change at this time, or for a later one. */
     default boolean isDelivered(String cluster, String key, Instant change) {
         return false;

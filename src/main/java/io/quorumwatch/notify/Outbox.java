@@ -154,8 +154,9 @@ final class Outbox {
         }
         long since = Objects.requireNonNullElse(delivery.standbySinceNanos, shared.nanos());
         delivery.standbySinceNanos = since;
-        return shared.nanos() - since
-                >= shared.gate().standbyDelay(delivery.alert.cluster()).toNanos();
+        String cluster = delivery.alert.cluster();
+        return shared.nanos() - since >= shared.gate().standbyDelay(cluster).toNanos()
+                && !shared.gate().awaitsReceipts(cluster);
     }
 
     private boolean isSentByEveryAgent(Delivery delivery) {

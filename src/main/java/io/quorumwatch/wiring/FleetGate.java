@@ -63,6 +63,12 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
     }
 
     @Override
+    public boolean awaitsReceipts(String cluster) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        return deliveries != null && deliveries.awaitsReceipts();
+    }
+
+    @Override
     public boolean isDelivered(String cluster, String key, Instant change) {
         Deliveries deliveries = fleet.deliveries(cluster);
         return deliveries != null && deliveries.isDelivered(key, change);

@@ -38,6 +38,7 @@ final class SimulatedFleet {
     final Map<String, Node> nodes = new TreeMap<>();
     final Set<String> faults = new HashSet<>();
     final List<Incident> received = new ArrayList<>();
+    Duration responseTime = Duration.ZERO;
     private final int replicas;
 
     SimulatedFleet(int replicas) {
@@ -151,6 +152,7 @@ final class SimulatedFleet {
         }
 
         private Long waitingSinceNanos;
+        private Long sentNanos;
 
         private void tick() {
             deliver();
@@ -161,12 +163,21 @@ final class SimulatedFleet {
             while (coordinator.mayNotify() && !outbox.isEmpty()) {
                 Incident change = outbox.element();
                 Deliveries deliveries = coordinator.deliveries(change.watched());
-                if (deliveries != null && !deliveries.isDelivered("hook", change.at())) {
+                if (sentNanos == null && deliveries != null && !deliveries.isDelivered("hook", change.at())) {
                     waitingSinceNanos = waitingSinceNanos == null ? nanos() : waitingSinceNanos;
-                    if (nanos() - waitingSinceNanos < deliveries.standbyDelay().toNanos() || !reachesReceiver) {
+                    if (nanos() - waitingSinceNanos < deliveries.standbyDelay().toNanos()
+                            || deliveries.awaitsReceipts()
+                            || !reachesReceiver) {
                         return;
                     }
                     received.add(change);
+                    sentNanos = nanos();
+                }
+                if (sentNanos != null) {
+                    if (nanos() - sentNanos < responseTime.toNanos()) {
+                        return;
+                    }
+                    sentNanos = null;
                     deliveries.delivered("hook", change.at());
                 }
                 waitingSinceNanos = null;
