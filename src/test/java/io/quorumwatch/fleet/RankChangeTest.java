@@ -28,7 +28,7 @@ class RankChangeTest {
     void aReturningOwnerWaitsForItsStandIn() {
         fleet.kill(first);
         fleet.run(5);
-        secondsUntilPage();
+        var unusedSeconds = secondsUntilPage();
         fleet.start(first.name, List.of());
 
         assertNotifiedOnce();
@@ -36,7 +36,7 @@ class RankChangeTest {
 
     @Test
     void theSuccessorOfALeavingOwnerWaitsForIt() {
-        secondsUntilPage();
+        var unusedSeconds = secondsUntilPage();
         var unused = first.coordinator.leave();
 
         assertNotifiedOnce();
