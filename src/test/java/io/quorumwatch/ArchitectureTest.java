@@ -59,9 +59,8 @@ class ArchitectureTest {
     }
 
     /** What hears and speaks on the bus, and does nothing else. */
-    private static final String SHELLS =
-            ".*\\.(ConcernWatcher|HeartbeatTimer|UniverseWatcher|SelfWatcher|WatchedCluster"
-                    + "|HealthAggregator|FindingsPublisher|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
+    private static final String SHELLS = ".*\\.(ConcernWatcher|UniverseWatcher|SelfWatcher|WatchedCluster"
+            + "|HealthAggregator|FindingsPublisher|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
 
     @Test
     void theBusKnowsNothingSoThatSubscribersNeedNothingElse() {

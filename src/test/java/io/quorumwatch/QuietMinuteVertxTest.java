@@ -2,10 +2,14 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.fleet.FleetCoordinator;
+import io.quorumwatch.internal.ChunkedMap;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -16,18 +20,45 @@ class QuietMinuteVertxTest {
     @Test
     void aSingleAgent() throws Exception {
         try (VirtualAgent deployed = new VirtualAgent(false)) {
-            Runnable copies = countNew(
-                    deployed,
-                    "copies of the report",
-                    () -> deployed.agent.health().components());
+            AtomicReference<HealthReport> last = new AtomicReference<>(deployed.agent.health());
+            Runnable copies = () -> {
+                HealthReport report = deployed.agent.health();
+                List<String> replaced =
+                        ChunkedMap.replacedKeys(last.getAndSet(report).components(), report.components());
+                if (replaced == null) {
+                    deployed.count("copies of the report");
+                } else {
+                    replaced.stream()
+                            .filter(name -> name.startsWith("kv/"))
+                            .forEach(name -> deployed.count("replaced components"));
+                }
+            };
 
             assertThat(quietMinute(deployed, copies))
+                    .doesNotContainKey("copies of the report")
                     .isEqualTo(Map.of(
-                            "scrapes", 18,
-                            "deliveries of a state", 162,
-                            "verdict updates", 60,
-                            "copies of the report", 120,
-                            "probe requests", 66));
+                            "scrapes",
+                            18,
+                            "deliveries of a state",
+                            54,
+                            "verdict updates",
+                            2,
+                            "heartbeats of watchers, for all clusters",
+                            60,
+                            "replaced components",
+                            8,
+                            "probe requests",
+                            66));
+        }
+    }
+
+    /** The other two updates renew the evidence of false conditions, which may be a minute old at most. */
+    @Test
+    void aChangingLagAddsOneUpdatePerRound() throws Exception {
+        try (VirtualAgent deployed = new VirtualAgent(false)) {
+            Runnable fallBehind = () -> deployed.behind.put(2, 1 + deployed.seconds() / 10 % 2);
+
+            assertThat(quietMinute(deployed, fallBehind)).containsEntry("verdict updates", 6 + 2);
         }
     }
 
@@ -50,6 +81,9 @@ class QuietMinuteVertxTest {
             } else if (delivery.body() instanceof VerdictUpdate update
                     && update.watched().equals("kv")) {
                 deployed.count("verdict updates");
+
+            } else if (delivery.body() instanceof WatcherHeartbeat) {
+                deployed.count("heartbeats of watchers, for all clusters");
             }
             delivery.next();
         });

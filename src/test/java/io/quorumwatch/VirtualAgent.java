@@ -13,6 +13,7 @@ import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.VirtualVertx;
 import io.quorumwatch.wiring.AgentRuntime;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonArray;
@@ -20,8 +21,10 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 
@@ -32,6 +35,14 @@ final class VirtualAgent implements AutoCloseable {
     final PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
     final Map<String, Integer> counts = new ConcurrentHashMap<>();
     final Agent agent;
+
+    /** By how many entries a member is behind, by its place. Member 0 leads. */
+    final Map<Integer, Long> behind = new ConcurrentHashMap<>();
+
+    /** The places of the members that accept requests and never respond. */
+    final Set<Integer> hanging = ConcurrentHashMap.newKeySet();
+
+    final List<HttpServer> servers = new ArrayList<>();
 
     /** {@code inFleet} makes it the only agent of a fleet. */
     VirtualAgent(boolean inFleet) throws Exception {
@@ -61,15 +72,18 @@ final class VirtualAgent implements AutoCloseable {
     }
 
     private JsonObject serve(EtcdPage page, int place) throws TimeoutException {
-        int port = Waiting.await(vertx.createHttpServer()
-                        .requestHandler(request -> respond(request, page, place))
-                        .listen(0, "127.0.0.1"))
-                .actualPort();
-        return JsonObject.of("name", "member-" + place, "metrics", "127.0.0.1:" + port);
+        HttpServer server = Waiting.await(vertx.createHttpServer()
+                .requestHandler(request -> respond(request, page, place))
+                .listen(0, "127.0.0.1"));
+        servers.add(server);
+        return JsonObject.of("name", "member-" + place, "metrics", "127.0.0.1:" + server.actualPort());
     }
 
     private void respond(HttpServerRequest request, EtcdPage page, int place) {
-        long writes = Duration.ofNanos(time.nanos()).toSeconds();
+        if (hanging.contains(place)) {
+            return;
+        }
+        long writes = seconds() - behind.getOrDefault(place, 0L);
         if (request.path().equals("/metrics")) {
             count("scrapes");
             var unused = request.response().end(page.teller(0, place).page(writes));
@@ -77,6 +91,10 @@ final class VirtualAgent implements AutoCloseable {
             count("probe requests");
             new EtcdGateway(0, place).respond(request, 1_000_000 + writes);
         }
+    }
+
+    long seconds() {
+        return Duration.ofNanos(time.nanos()).toSeconds();
     }
 
     void count(String work) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.bus;
 
+import io.quorumwatch.internal.ChunkedMap;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -27,6 +28,8 @@ public record HealthReport(
     public HealthReport {
         causes = List.copyOf(causes);
         details = Collections.unmodifiableMap(new TreeMap<>(details));
-        components = Collections.unmodifiableSortedMap(new TreeMap<>(components));
+        components = ChunkedMap.isView(components)
+                ? components
+                : Collections.unmodifiableSortedMap(new TreeMap<>(components));
     }
 }

@@ -30,6 +30,12 @@ final class AgentLoop implements Component {
         return NAME;
     }
 
+    /** It is reviewed for every report anyway. */
+    @Override
+    public Instant nextReview() {
+        return Instant.MAX;
+    }
+
     @Override
     public ComponentHealth health(Instant now) {
         if (!now.isBefore(PauseDetector.calmAt(doubt))) {

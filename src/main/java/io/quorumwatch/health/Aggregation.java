@@ -4,6 +4,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,12 @@ public record Aggregation(ClusterSnapshots clusters, HealthState health) {
         clusters.accept(state, now);
         health.accept(
                 state.plan().watched(), state.service(state.reading().answeredAt()), state.serviceValidity(), now);
+    }
+
+    /** Replaces the watcher's previous heartbeat. A cluster that it no longer names ages from that one. */
+    public void accept(WatcherHeartbeat heartbeat, Instant now) {
+        clusters.accept(heartbeat, now);
+        health.accept(heartbeat, now);
     }
 
     /** Returns null if the update's cluster is not watched. */

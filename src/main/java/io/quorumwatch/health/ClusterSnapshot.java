@@ -26,8 +26,8 @@ import org.jspecify.annotations.Nullable;
 public record ClusterSnapshot(
         ClusterState state, VerdictTable table, List<RoundPoint> rounds, Instant at, boolean looked) {
 
-    static ClusterSnapshot initial(WatchPlan plan, Instant now) {
-        return new ClusterSnapshot(ClusterState.initial(plan), VerdictTable.EMPTY, List.of(), now, false);
+    static ClusterSnapshot initial(WatchPlan plan, VerdictTable table, Instant now) {
+        return new ClusterSnapshot(ClusterState.initial(plan), table, List.of(), now, false);
     }
 
     /** Drops the verdicts of concerns that the plan no longer has, because no watcher would. */

@@ -8,6 +8,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -28,6 +29,7 @@ public final class ClusterSnapshots {
     private final SortedMap<String, ClusterSnapshot> snapshots = new ConcurrentSkipListMap<>();
     private final Map<String, RoundHistory> rounds = new HashMap<>();
     private volatile VerdictTable agent = VerdictTable.EMPTY;
+    private volatile Heartbeats heartbeats = Heartbeats.NONE;
     private volatile boolean declared;
 
     /** A read-only, live view of all clusters by name. */
@@ -64,9 +66,27 @@ public final class ClusterSnapshots {
         SortedMap<String, ClusterSnapshot> next = new TreeMap<>();
         for (WatchPlan plan : plans) {
             ClusterSnapshot known = snapshots.get(plan.watched());
-            next.put(plan.watched(), known == null ? ClusterSnapshot.initial(plan, now) : known.with(plan, now));
+            next.put(
+                    plan.watched(),
+                    known == null
+                            ? ClusterSnapshot.initial(plan, emptyTable(plan.watched()), now)
+                            : known.with(plan, now));
         }
         show(next);
+    }
+
+    private VerdictTable emptyTable(String cluster) {
+        return VerdictTable.confirmedBy(concern -> heartbeats.confirmedAt(cluster, concern));
+    }
+
+    void accept(WatcherHeartbeat heartbeat, Instant now) {
+        for (VerdictUpdate last : heartbeats.droppedBy(heartbeat)) {
+            if (verdicts(last.watched()).updatedAt(last.concern()).isBefore(last.at())
+                    && !last.at().isAfter(now)) {
+                var unused = accept(last, now);
+            }
+        }
+        heartbeats = heartbeats.with(heartbeat);
     }
 
     public void accept(ClusterState state, Instant now) {

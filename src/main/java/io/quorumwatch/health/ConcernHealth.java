@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The health of one concern of one cluster, derived from its verdicts and from how long its watcher has been silent. */
@@ -28,10 +29,18 @@ final class ConcernHealth implements Component {
 
     private final ServiceHealth service;
     private final Pauses pauses;
+    private final Supplier<Heartbeats> heartbeats;
     private final Instant startupEnd;
     private ExpectedCluster cluster;
     private List<VerdictEntry> entries = List.of();
-    private @Nullable Instant heard;
+
+    /** The time of the latest update. */
+    private @Nullable Instant reported;
+
+    /** The time of the latest update or heartbeat, from which silence counts. */
+    private Instant heard = Instant.MIN;
+
+    private Instant appliedHeartbeat = Instant.MIN;
 
     /** What the verdicts alone give, and until when if none changes. */
     private Standing fromVerdicts = Standing.UNHEARD;
@@ -46,7 +55,9 @@ final class ConcernHealth implements Component {
             Concern concern,
             ServiceHealth service,
             Pauses pauses,
+            Supplier<Heartbeats> heartbeats,
             Instant now) {
+        this.heartbeats = heartbeats;
         this.service = service;
         this.cluster = cluster;
         this.concern = concern;
@@ -73,7 +84,7 @@ final class ConcernHealth implements Component {
         invalidate();
     }
 
-    /** Call after a change of the {@link Pauses} or of the service. */
+    /** Call after a change of the {@link Pauses} or of the service, and when a silence may have ended. */
     void invalidate() {
         holdsUntil = Instant.MIN;
         verdictsHoldUntil = Instant.MIN;
@@ -85,16 +96,17 @@ final class ConcernHealth implements Component {
         if (change.update().concern() != concern) {
             return false;
         }
-        if (change.after().entries() != change.before().entries() || heard == null) {
+        if (change.after().entries() != change.before().entries() || reported == null) {
             entries = change.after().entries(concern).stream()
                     .filter(entry -> cluster.componentOf(entry.verdict()).equals(component))
                     .toList();
             verdictsHoldUntil = Instant.MIN;
         }
-        if (!entries.isEmpty() || heard != null) {
-            heard = Instants.later(
-                    Objects.requireNonNullElse(heard, Instant.MIN),
+        if (!entries.isEmpty() || reported != null) {
+            reported = Instants.later(
+                    Objects.requireNonNullElse(reported, Instant.MIN),
                     change.update().at());
+            heard = Instants.later(heard, reported);
             holdsUntil = Instant.MIN;
         }
         return true;
@@ -106,18 +118,25 @@ final class ConcernHealth implements Component {
     }
 
     @Override
-    public boolean isDue(Instant now) {
-        return heard != null && (heard.isAfter(now) || !now.isBefore(holdsUntil));
+    public Instant nextReview() {
+        return reported == null ? Instant.MAX : holdsUntil;
+    }
+
+    @Override
+    public @Nullable Concern watcher() {
+        return reported == null ? null : concern;
     }
 
     @Override
     public ComponentHealth health(Instant now) {
-        if (heard == null || !isDue(now)) {
+        if (reported == null || (!heard.isAfter(now) && now.isBefore(holdsUntil))) {
             return health;
         }
+        applyHeartbeat();
         if (heard.isAfter(now)) {
             // The clock went back. Without this, silence would go unnoticed until it has caught up.
             heard = now;
+            reported = Instants.earlier(reported, now);
             invalidate();
         }
         Instant aged = pauses.agedUntil(now);
@@ -136,10 +155,26 @@ final class ConcernHealth implements Component {
                 standing.status(),
                 standing.reason(),
                 same ? health.since() : now,
-                heard,
+                reported,
                 cluster.critical(),
                 details);
         return health;
+    }
+
+    /** Makes the latest heartbeat count as an update. Call it before one that does not name the cluster replaces it. */
+    void keepHeartbeat() {
+        applyHeartbeat();
+        reported = heard;
+        holdsUntil = Instant.MIN;
+    }
+
+    /** Each counts once, so that one from before the clock was set back cannot hide a silence. */
+    private void applyHeartbeat() {
+        Instant heartbeat = heartbeats.get().confirmedAt(cluster.name(), concern);
+        if (!heartbeat.equals(appliedHeartbeat)) {
+            appliedHeartbeat = heartbeat;
+            heard = Instants.later(heard, heartbeat);
+        }
     }
 
     private Standing evaluate(Instant aged) {

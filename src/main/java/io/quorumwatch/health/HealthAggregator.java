@@ -7,10 +7,13 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.Repetitions;
+import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.LoopMonitor;
@@ -54,7 +57,7 @@ public final class HealthAggregator extends VerticleBase {
     private final Aggregation aggregation;
     private final HealthState health;
     private final ReportRequests requests;
-    private final Map<String, MessageConsumer<ClusterState>> states = new HashMap<>();
+    private final Map<String, MessageConsumer<ScrapeRound>> states = new HashMap<>();
     private HealthOverlay overlay = own -> own;
     private Runnable teardown = () -> {};
     private @Nullable Alarm soon;
@@ -112,10 +115,16 @@ public final class HealthAggregator extends VerticleBase {
                 .publisher(bus)
                 .andThen(addresses::publish)
                 .andThen(new FindingsPublisher(bus, aggregation.clusters()));
+        Consumer<Repetitions> repeaters = LocalChannel.REPETITIONS
+                .publisher(bus)
+                .andThen(repetitions -> repetitions.tables().forEach(addresses::publish));
         show();
         return Future.join(
                 LocalChannel.UPDATES
                         .subscribe(bus, update -> change(() -> accept(update, subscribers)))
+                        .completion(),
+                LocalChannel.HEARTBEATS
+                        .subscribe(bus, heartbeat -> change(() -> accept(heartbeat, subscribers, repeaters)))
                         .completion(),
                 answering,
                 bus.<AgentDoubt>localConsumer(Addresses.DOUBT, doubt -> change(() -> health.accept(doubt.body())))
@@ -155,13 +164,29 @@ public final class HealthAggregator extends VerticleBase {
         context.runOnContext(now -> change(() -> health.note(part, status, reason, details, clock.wall())));
     }
 
-    private MessageConsumer<ClusterState> subscribe(String cluster) {
+    private MessageConsumer<ScrapeRound> subscribe(String cluster) {
         return LocalChannel.states(cluster)
-                .subscribe(vertx.eventBus(), state -> change(() -> aggregation.accept(state, clock.wall())));
+                .subscribe(vertx.eventBus(), round -> change(() -> aggregation.accept(round.latest(), clock.wall())));
     }
 
     private void accept(VerdictUpdate update, Consumer<TableChange> subscribers) {
         Optional.ofNullable(aggregation.accept(update, clock.wall())).ifPresent(subscribers);
+    }
+
+    /** A quiet cluster's table changes only to drop a subject that has left. Otherwise its verdicts are merely repeated. */
+    private void accept(
+            WatcherHeartbeat heartbeat, Consumer<TableChange> subscribers, Consumer<Repetitions> repeaters) {
+        aggregation.accept(heartbeat, clock.wall());
+        List<TableChange> unchanged = new ArrayList<>();
+        for (String cluster : heartbeat.clusters()) {
+            VerdictTable table = aggregation.clusters().verdicts(cluster);
+            if (table.hasExpiredEntry(heartbeat.at())) {
+                accept(heartbeat.updateOf(cluster), subscribers);
+            } else {
+                unchanged.add(new TableChange(heartbeat.updateOf(cluster), table, table));
+            }
+        }
+        repeaters.accept(new Repetitions(unchanged));
     }
 
     /** Applies a change, and shows the report as soon as its spacing allows if a status has changed. */

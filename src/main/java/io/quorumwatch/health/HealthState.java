@@ -10,6 +10,8 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -33,7 +35,14 @@ public final class HealthState {
     private final Pauses pauses = new Pauses();
     private final AgentLoop loop;
     private final Map<String, Component> components = new LinkedHashMap<>();
-    private final SortedMap<String, ComponentHealth> healths = new TreeMap<>();
+    private final ReportComponents healths = new ReportComponents();
+    private Heartbeats heartbeats = Heartbeats.NONE;
+
+    /** Between these times, no component changes by itself. */
+    private Instant reviewedAt = Instant.MIN;
+
+    private Instant nextReview = Instant.MIN;
+
     private long edition;
 
     public HealthState(AgentIdentity identity, Instant now) {
@@ -63,7 +72,7 @@ public final class HealthState {
         }
         wanted.forEach((name, concern) -> {
             ConcernHealth component = concerns.computeIfAbsent(
-                    name, added -> new ConcernHealth(cluster, added, concern, service, pauses, now));
+                    name, added -> new ConcernHealth(cluster, added, concern, service, pauses, () -> heartbeats, now));
             component.configure(cluster);
             add(component, now);
         });
@@ -93,11 +102,38 @@ public final class HealthState {
         }
     }
 
+    /** A heartbeat can only end a silence. Ready components look it up when their silence would begin. */
+    void accept(WatcherHeartbeat heartbeat, Instant now) {
+        for (VerdictUpdate last : heartbeats.droppedBy(heartbeat)) {
+            for (ConcernHealth concern :
+                    clusters.getOrDefault(last.watched(), Map.of()).values()) {
+                if (concern.watcher() == last.concern()) {
+                    concern.keepHeartbeat();
+                    review(concern, now);
+                }
+            }
+        }
+        heartbeats = heartbeats.with(heartbeat);
+        for (ComponentHealth impaired : healths.impaired()) {
+            if (Ageing.STALE.equals(impaired.reason())
+                    && components.get(impaired.name()) instanceof ConcernHealth concern
+                    && concern.watcher() == heartbeat.concern()
+                    && heartbeat.clusters().contains(Aggregate.clusterOf(impaired.name()))) {
+                concern.invalidate();
+                review(concern, now);
+            }
+        }
+    }
+
     /** Sets whether an expected cluster serves. The answer turns stale unless it is set again within {@code validity}. */
     public void accept(String cluster, Service answer, Duration validity, Instant now) {
         ServiceHealth service = services.get(cluster);
-        if (service != null && service.accept(answer, validity, now)) {
-            review(service, now);
+        if (service == null) {
+            return;
+        }
+        boolean changed = service.accept(answer, validity, now);
+        review(service, now);
+        if (changed) {
             for (ConcernHealth concern :
                     clusters.getOrDefault(cluster, Map.of()).values()) {
                 concern.invalidate();
@@ -153,6 +189,7 @@ public final class HealthState {
     }
 
     private void invalidate() {
+        nextReview = Instant.MIN;
         clusters.values().forEach(concerns -> concerns.values().forEach(ConcernHealth::invalidate));
     }
 
@@ -167,7 +204,7 @@ public final class HealthState {
         Instant since = before != null && status == before.status() && Objects.equals(reason, before.reason())
                 ? before.since()
                 : at;
-        store(new ComponentHealth(name, status, reason, since, at, true, details));
+        store(new ComponentHealth(name, status, reason, since, at, true, details), null);
     }
 
     /** Grows when a component comes, goes, or changes its status, reason or severity, and when an incident changes. */
@@ -177,20 +214,22 @@ public final class HealthState {
 
     /** The aggregate at this time; {@code not_ready} when no cluster is watched. */
     public HealthReport report(Instant now) {
-        for (Component component : components.values()) {
-            if (component.isDue(now)) {
-                review(component, now);
-            }
+        if (now.isBefore(reviewedAt) || !now.isBefore(nextReview)) {
+            reviewedAt = now;
+            nextReview = Instant.MAX;
+            components.values().forEach(component -> review(component, now));
         }
+        review(loop, now);
+        SortedMap<String, ComponentHealth> all = healths.snapshot(now, heartbeats);
         Map<String, Object> details = identity.details(now);
         if (!incidents.isEmpty()) {
             details.put("incidents", List.copyOf(incidents.values()));
         }
         if (clusters.isEmpty()) {
             details.put("reason", "no-components");
-            return new HealthReport(HealthStatus.NOT_READY, now, List.of(), details, healths);
+            return new HealthReport(HealthStatus.NOT_READY, now, List.of(), details, all);
         }
-        return Aggregate.of(healths, now, details);
+        return Aggregate.of(all, healths.impaired(), now, details);
     }
 
     private void add(Component component, Instant now) {
@@ -207,17 +246,15 @@ public final class HealthState {
     }
 
     private void review(Component component, Instant now) {
-        store(component.health(now));
+        store(component.health(now), component.watcher());
+        reviewedAt = Instants.later(reviewedAt, now);
+        nextReview = Instants.earlier(nextReview, component.nextReview());
     }
 
-    private void store(ComponentHealth next) {
-        ComponentHealth before = healths.put(next.name(), next);
-        if (before == null
-                || before.status() != next.status()
-                || !Objects.equals(before.reason(), next.reason())
-                || !Objects.equals(
-                        before.details().get("severity"), next.details().get("severity"))) {
+    private void store(ComponentHealth next, @Nullable Concern watcher) {
+        if (Aggregate.differs(healths.get(next.name()), next)) {
             edition++;
         }
+        healths.put(next, watcher);
     }
 }

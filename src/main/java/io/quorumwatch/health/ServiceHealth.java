@@ -61,6 +61,11 @@ final class ServiceHealth implements Component {
     }
 
     @Override
+    public Instant nextReview() {
+        return heard == null || Ageing.STALE.equals(health.reason()) ? Instant.MAX : heard.plus(validity);
+    }
+
+    @Override
     public ComponentHealth health(Instant now) {
         // After the clock went back, silence would otherwise go unnoticed until it has caught up.
         heard = heard == null ? null : Instants.earlier(heard, now);

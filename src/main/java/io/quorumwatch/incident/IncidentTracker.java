@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.history.ClusterRecords;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
@@ -72,6 +73,7 @@ public final class IncidentTracker extends VerticleBase {
     private List<Maintenance> windows = List.of();
     private List<ClusterMemory> restored = List.of();
     private @Nullable Instant lastRun;
+    private @Nullable HealthReport lastReport;
     private volatile Instant workedAt = Instant.MIN;
     private volatile int withheldPages;
 
@@ -171,10 +173,10 @@ public final class IncidentTracker extends VerticleBase {
 
     private void tick() {
         Instant now = now();
-        HealthReport report = health.get();
+        HealthReport report = readHealth();
         clusters.forEach((name, cluster) -> {
-            cluster.accept(report);
             if (cluster.lifecycle().isDue(now)) {
+                cluster.accept(report);
                 enqueue(name);
             }
         });
@@ -185,6 +187,18 @@ public final class IncidentTracker extends VerticleBase {
             worked(now);
         }
         schedule();
+    }
+
+    /** Passes the report to the clusters whose health has changed. The others get it when they are due, as those that are not ready always are. */
+    private HealthReport readHealth() {
+        HealthReport report = health.get();
+        if (lastReport != null) {
+            for (String name : Aggregate.changedClusters(lastReport, report)) {
+                Optional.ofNullable(clusters.get(name)).ifPresent(cluster -> cluster.accept(report));
+            }
+        }
+        lastReport = report;
+        return report;
     }
 
     private void worked(Instant now) {
@@ -219,7 +233,7 @@ public final class IncidentTracker extends VerticleBase {
     private void evaluateBatch() {
         scheduled = false;
         Instant now = now();
-        HealthReport report = health.get();
+        HealthReport report = readHealth();
         for (String name : queue.stream().limit(BATCH_SIZE).toList()) {
             TrackedCluster cluster = clusters.get(name);
             if (cluster != null) {

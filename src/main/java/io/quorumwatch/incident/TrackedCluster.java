@@ -12,6 +12,7 @@ import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.state.TableChange;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
@@ -57,7 +58,7 @@ final class TrackedCluster {
         this.onUrgent = onUrgent;
         lifecycle = new IncidentLifecycle(plan, barrier);
         subscriptions = List.of(
-                LocalChannel.states(plan.watched()).subscribe(bus, state -> barrier.run(TRACKING, () -> accept(state))),
+                LocalChannel.states(plan.watched()).subscribe(bus, this::accept),
                 bus.<LogEvent>localConsumer(
                         Addresses.event(plan.watched()), event -> barrier.run(TRACKING, () -> accept(event.body()))));
     }
@@ -128,6 +129,10 @@ final class TrackedCluster {
         if (lifecycle.isUrgent()) {
             onUrgent.run();
         }
+    }
+
+    private void accept(ScrapeRound round) {
+        round.states().forEach(state -> barrier.run(TRACKING, () -> accept(state)));
     }
 
     private void accept(ClusterState state) {

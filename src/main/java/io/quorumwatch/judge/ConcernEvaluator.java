@@ -85,10 +85,6 @@ public final class ConcernEvaluator {
         return heartbeats.takeDue(nanos);
     }
 
-    long nextHeartbeatNanos() {
-        return heartbeats.nextNanos();
-    }
-
     public void heartbeat(Instant now) {
         if (firstRound == null) {
             boolean complete = judge.takeTopicsChanged();
@@ -96,6 +92,27 @@ public final class ConcernEvaluator {
         } else if (firstRound.endsAtHeartbeat()) {
             endFirstRound(now);
         }
+    }
+
+    /**
+     * Like {@link #heartbeat}, but a quiet cluster sends only new evidence, if it has any.
+     *
+     * @return whether it is quiet, so that the watcher's own heartbeat must name it
+     */
+    boolean heartbeatUnlessQuiet(Instant now) {
+        if (firstRound != null) {
+            heartbeat(now);
+            return false;
+        }
+        boolean complete = judge.takeTopicsChanged();
+        List<Verdict> verdicts = complete ? judge.heartbeat(now) : judge.refresh(now);
+        boolean quiet = !complete && judge.isQuiet(now);
+        if (!quiet) {
+            send(complete ? Kind.COMPLETE : Kind.HEARTBEAT, verdicts, now);
+        } else if (!verdicts.isEmpty()) {
+            send(Kind.FIGURES, verdicts, now);
+        }
+        return quiet;
     }
 
     private void endFirstRound(Instant now) {

@@ -256,7 +256,7 @@ public final class ConcernJudge {
     }
 
     /** Whether the cluster is steady, and no condition of this concern is true or in doubt. */
-    private boolean isQuiet(Instant now) {
+    boolean isQuiet(Instant now) {
         return timelines.areIdle()
                 && !committeeChanged
                 && !now.isBefore(unsettledUntil)

@@ -2,6 +2,7 @@ package io.quorumwatch.judge;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
+import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
@@ -13,23 +14,31 @@ import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseDetector;
+import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -39,8 +48,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The verticle around the rules of one concern, for all clusters. It passes states and log events from the event bus to each cluster's
- * {@link ConcernEvaluator}, and wakes it at its next deadline. Heartbeats come every 5 s, at a different time for each cluster. Without a
- * cluster that has a condition of this concern, it sets no timer.
+ * {@link ConcernEvaluator}, and wakes it at its next deadline. Every 5 s it sends one heartbeat for all quiet clusters, and one for each
+ * other. Without a cluster that has a condition of this concern, it sets no timer.
  *
  * <p>In an agent it reports to the health aggregator. On its own it publishes on {@link Addresses#verdict}.
  */
@@ -48,6 +57,8 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     /** Clusters evaluated before other work gets its turn on the event loop. */
     private static final int BATCH_SIZE = 256;
+
+    private static final Duration FIRST_HEARTBEAT = Duration.ofSeconds(1);
 
     private static final String EVALUATION = "condition evaluation";
 
@@ -71,7 +82,8 @@ public abstract class ConcernWatcher extends VerticleBase {
     /** When the wall clock was moved last. */
     private Instant comparableFrom = Instant.MIN;
 
-    private @Nullable HeartbeatTimer heartbeats;
+    private Consumer<WatcherHeartbeat> alive = heartbeat -> {};
+    private @Nullable PollLoop heartbeats;
     private LoopMonitor.@Nullable Subscription pauses;
     private @Nullable MessageConsumer<AgentDoubt> doubts;
 
@@ -117,13 +129,8 @@ public abstract class ConcernWatcher extends VerticleBase {
     @Override
     public final Future<?> start() {
         updates = LocalChannel.UPDATES.publisher(vertx.eventBus());
-        Timers timers = Timers.of(vertx);
-        deadlines.start(timers, clock, this::ring);
-        heartbeats = new HeartbeatTimer(
-                timers,
-                clock,
-                clusters.values(),
-                due -> evaluateInBatches(due.iterator(), ConcernEvaluator::heartbeat));
+        alive = LocalChannel.HEARTBEATS.publisher(vertx.eventBus());
+        deadlines.start(Timers.of(vertx), clock, this::ring);
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> doubt(message.body()));
         return change(initialPlans);
     }
@@ -135,7 +142,6 @@ public abstract class ConcernWatcher extends VerticleBase {
         clusters.values().forEach(watched -> closing.add(watched.unregister()));
         clusters.clear();
         updateTimers();
-        heartbeats = null;
         if (doubts != null) {
             closing.add(doubts.unregister());
         }
@@ -169,6 +175,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         Map<String, WatchPlan> before = new HashMap<>(plans);
         plans = newPlans.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan, (first, second) -> first));
         List<Future<Void>> leaving = new ArrayList<>();
+        List<WatchedCluster> added = new ArrayList<>();
         for (WatchPlan plan : newPlans) {
             if (before.remove(plan.watched()) == plan) {
                 continue;
@@ -180,29 +187,52 @@ public abstract class ConcernWatcher extends VerticleBase {
                 deadlines.update(present, now);
             } else {
                 leaving.add(remove(plan.watched(), stood.containsKey(plan.watched()) ? plan : null));
-                add(plan);
+                add(plan).ifPresent(added::add);
             }
         }
         before.keySet().forEach(name -> leaving.add(remove(name, null)));
         stood = newPlans.isEmpty() ? stood : Map.of();
+        if (heartbeats != null && !added.isEmpty()) {
+            var unused = Alarm.after(Timers.of(vertx), clock, FIRST_HEARTBEAT)
+                    .compose(due -> evaluateInBatches(added.iterator(), ConcernEvaluator::heartbeat));
+        }
         updateTimers();
         return Future.join(leaving).mapEmpty();
     }
 
     private void updateTimers() {
-        if (heartbeats == null) {
-            return;
-        }
-        heartbeats.reschedule();
         if (pauses == null && !clusters.isEmpty()) {
             pauses = LoopMonitor.onDoubt(context, Timers.of(vertx), clock, this::loopPaused);
-        } else if (pauses != null && clusters.isEmpty()) {
+            String concern =
+                    clusters.values().iterator().next().judge().concern().word();
+            heartbeats = new PollLoop(Timers.of(vertx), clock, ConcernJudge.HEARTBEAT, tick -> heartbeat());
+            heartbeats.start(PollLoop.phaseOf(concern, ConcernJudge.HEARTBEAT), LoopMonitor.PERIOD);
+        } else if (pauses != null && heartbeats != null && clusters.isEmpty()) {
             pauses.close();
             pauses = null;
+            heartbeats.stop();
+            heartbeats = null;
         }
     }
 
-    private void add(WatchPlan plan) {
+    /** The heartbeat names only clusters that were evaluated, so one whose evaluation throws turns stale like that of a stopped watcher. */
+    private Future<Void> heartbeat() {
+        Iterator<WatchedCluster> all = List.copyOf(clusters.values()).iterator();
+        if (!sharedState) {
+            return evaluateInBatches(all, ConcernEvaluator::heartbeat);
+        }
+        Map<Concern, Set<String>> quiet = new EnumMap<>(Concern.class);
+        return evaluateInBatches(all, (evaluator, now) -> {
+                    Set<String> names = quiet.computeIfAbsent(evaluator.judge().concern(), concern -> new HashSet<>());
+                    if (evaluator.heartbeatUnlessQuiet(now)) {
+                        names.add(evaluator.judge().plan().watched());
+                    }
+                })
+                .onSuccess(done ->
+                        quiet.forEach((concern, names) -> alive.accept(new WatcherHeartbeat(concern, now(), names))));
+    }
+
+    private Optional<WatchedCluster> add(WatchPlan plan) {
         Rules fresh = rules.apply(plan);
         if (plan.concerns().contains(fresh.concern())) {
             ConcernJudge judge = new ConcernJudge(plan, fresh, barrier.forCluster(plan.watched()));
@@ -212,7 +242,9 @@ public abstract class ConcernWatcher extends VerticleBase {
                 watched.evaluator().resume(standing, seenUntil, clock.wall());
             }
             clusters.put(plan.watched(), watched);
+            return Optional.of(watched);
         }
+        return Optional.empty();
     }
 
     private Future<Void> remove(String cluster, @Nullable WatchPlan successor) {
@@ -235,7 +267,10 @@ public abstract class ConcernWatcher extends VerticleBase {
                         : new ConcernEvaluator(judge, clock.nanos(), standalone(name)));
         watched.keep(
                 sharedState
-                        ? LocalChannel.states(name).subscribe(bus, state -> read(name, state.reading(), state))
+                        ? LocalChannel.states(name)
+                                .subscribe(
+                                        bus,
+                                        round -> round.states().forEach(state -> read(name, state.reading(), state)))
                         : bus.<MemberReading>localConsumer(
                                 Addresses.reading(name), message -> read(name, message.body(), null)));
         if (judge.hearsEvents()) {

@@ -3,7 +3,7 @@ package io.quorumwatch.judge;
 import io.quorumwatch.time.PollLoop;
 import java.time.Duration;
 
-/** When a concern repeats its verdicts, both live and in a replay. Clusters and concerns are staggered to spread the load. */
+/** When a concern repeats its verdicts in a replay. Clusters and concerns are staggered. */
 public final class HeartbeatSchedule {
 
     private static final long PERIOD_NANOS = ConcernJudge.HEARTBEAT.toNanos();
@@ -20,11 +20,6 @@ public final class HeartbeatSchedule {
                 .toNanos();
         originNanos = nanos + phase;
         nextNanos = nanos + phase % FIRST_WITHIN_NANOS;
-    }
-
-    /** The monotonic time of the next heartbeat. It only ever moves later. */
-    long nextNanos() {
-        return nextNanos;
     }
 
     /** Returns whether new figures call for an early heartbeat, and if so postpones the next one. */

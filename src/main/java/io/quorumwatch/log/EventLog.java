@@ -96,7 +96,8 @@ public final class EventLog extends VerticleBase {
 
         private Cluster(EventBus bus, String name) {
             consumers = List.of(
-                    LocalChannel.states(name).subscribe(bus, this::look),
+                    LocalChannel.states(name)
+                            .subscribe(bus, round -> round.states().forEach(this::look)),
                     bus.<LogEvent>localConsumer(Addresses.event(name), message -> log(LogStory.of(message.body()))));
         }
 

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.health.Aggregate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,9 +26,10 @@ final class HealthStory {
             aggregateSince = report.generatedAt();
             return news;
         }
-        for (ComponentHealth component : report.components().values()) {
-            ComponentHealth was = before.components().get(component.name());
-            if (was != null && was.status() != component.status()) {
+        for (String name : Aggregate.changedComponents(before, report)) {
+            ComponentHealth was = before.components().get(name);
+            ComponentHealth component = report.components().get(name);
+            if (was != null && component != null && was.status() != component.status()) {
                 news.add(component(was, component, report.generatedAt()));
             }
         }

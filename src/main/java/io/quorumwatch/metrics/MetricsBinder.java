@@ -145,6 +145,7 @@ public final class MetricsBinder extends VerticleBase {
     }
 
     private MessageConsumer<?> subscribe(String cluster) {
-        return LocalChannel.states(cluster).subscribe(vertx.eventBus(), ledger::update);
+        return LocalChannel.states(cluster)
+                .subscribe(vertx.eventBus(), round -> round.states().forEach(ledger::update));
     }
 }

@@ -7,6 +7,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseDetector;
+import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
@@ -20,10 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
-/** Derives each cluster's {@link ClusterState} once per reading and publishes it on {@link LocalChannel#states}. */
+/** Derives each cluster's {@link ClusterState} once per reading, and publishes it by rounds on {@link LocalChannel#states}. */
 public final class ClusterStateTracker extends VerticleBase {
 
     private final AgentClock clock;
@@ -61,12 +61,12 @@ public final class ClusterStateTracker extends VerticleBase {
             for (WatchPlan plan : plans) {
                 removed.remove(plan.watched());
                 Tracked tracked = clusters.computeIfAbsent(plan.watched(), name -> new Tracked(plan));
+                tracked.rounds.flush();
                 tracked.state = tracked.state.withPlan(plan);
             }
             return Future.join(removed.stream()
                             .map(name -> Objects.requireNonNull(clusters.remove(name))
-                                    .readings
-                                    .unregister())
+                                    .close())
                             .toList())
                     .mapEmpty();
         });
@@ -84,7 +84,7 @@ public final class ClusterStateTracker extends VerticleBase {
 
     private final class Tracked {
 
-        private final Consumer<ClusterState> publisher;
+        private final RoundPublisher rounds;
         private final ServingPublisher serving = new ServingPublisher(vertx.eventBus());
         private final MessageConsumer<MemberReading> readings;
         private ClusterState state;
@@ -92,9 +92,15 @@ public final class ClusterStateTracker extends VerticleBase {
 
         Tracked(WatchPlan plan) {
             state = ClusterState.initial(plan);
-            publisher = LocalChannel.states(plan.watched()).publisher(vertx.eventBus());
+            rounds = new RoundPublisher(
+                    Timers.of(vertx), clock, LocalChannel.states(plan.watched()).publisher(vertx.eventBus()));
             readings = vertx.eventBus()
                     .localConsumer(Addresses.reading(plan.watched()), message -> accept(message.body()));
+        }
+
+        Future<Void> close() {
+            rounds.flush();
+            return readings.unregister();
         }
 
         private void accept(MemberReading reading) {
@@ -107,7 +113,7 @@ public final class ClusterStateTracker extends VerticleBase {
                 ClusterState before = state;
                 state = before.with(
                         reading, approvals.getOrDefault(before.plan().watched(), List.of()), findings);
-                publisher.accept(state);
+                rounds.accept(before, state);
                 serving.accept(before, state);
             }
         }

@@ -15,10 +15,17 @@ import java.util.function.Consumer;
 public final class LocalChannel<T> {
 
     /**
-     * Watchers report to the health aggregator here. Updates of one cluster and concern arrive in order, and a heartbeat comes every 5 s.
-     * Silence for three heartbeats means that the watcher has stopped.
+     * Watchers report to the health aggregator here. Updates of one cluster and concern arrive in order. Every 5 s, each cluster either has a
+     * heartbeat here or is named on {@link #HEARTBEATS}. Silence on both for three heartbeats means that the watcher has stopped.
      */
     public static final LocalChannel<VerdictUpdate> UPDATES = new LocalChannel<>("quorumwatch.internal.updates");
+
+    /** Each watcher publishes one message here every 5 s, after the updates that it confirms. The health aggregator reads it. */
+    public static final LocalChannel<WatcherHeartbeat> HEARTBEATS =
+            new LocalChannel<>("quorumwatch.internal.heartbeats");
+
+    /** The health aggregator, the only sender, publishes one message here for each of the {@link #HEARTBEATS}. It changes no verdict. */
+    public static final LocalChannel<Repetitions> REPETITIONS = new LocalChannel<>("quorumwatch.internal.repetitions");
 
     /** The health aggregator, the only sender, publishes one message here for each update that it has applied, in order. */
     public static final LocalChannel<TableChange> TABLES = new LocalChannel<>("quorumwatch.internal.tables");
@@ -45,10 +52,11 @@ public final class LocalChannel<T> {
     }
 
     /**
-     * The cluster state tracker, the only sender, publishes one state here for each reading, in order. Silence means that there are no
-     * readings. During a reload, a state's plan can be older or newer than the subscriber's.
+     * The cluster state tracker, the only sender, publishes the state after every reading here, in order: a whole round in one message while
+     * the cluster is steady, and otherwise each at once. Silence means that there are no readings.
+     * During a reload, a state's plan can be older or newer than the subscriber's.
      */
-    public static LocalChannel<ClusterState> states(String cluster) {
+    public static LocalChannel<ScrapeRound> states(String cluster) {
         return new LocalChannel<>("quorumwatch.state." + cluster);
     }
 

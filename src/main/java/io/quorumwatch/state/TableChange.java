@@ -18,8 +18,8 @@ public record TableChange(VerdictUpdate update, VerdictTable before, VerdictTabl
 
     /** What subscribers of {@code Addresses.verdict} get: the changes, and with a heartbeat every verdict of the concern. Lazy. */
     public Iterator<Verdict> published() {
-        if (!update.isHeartbeat()) {
-            return update.verdicts().iterator();
+        if (!update.isHeartbeat() || update.kind() == VerdictUpdate.Kind.FIGURES) {
+            return transitions().iterator();
         }
         return after.entries().stream()
                 .filter(entry -> entry.expiresAt() == null && entry.verdict().concern() == update.concern())

@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /** The current verdicts of one cluster, by condition and then subject. Immutable: {@link #with} returns the next table. */
 public final class VerdictTable {
 
-    public static final VerdictTable EMPTY = new VerdictTable(new TopicTable<>(), Map.of(), Instant.MAX);
+    public static final VerdictTable EMPTY = confirmedBy(concern -> Instant.MIN);
 
     /** Three heartbeats. New rules need this long to name every subject, so a firing one is not dropped sooner. */
     private static final Duration UNCONFIRMED = Duration.ofSeconds(16);
@@ -30,18 +31,34 @@ public final class VerdictTable {
     private final Map<Concern, Instant> heardAt;
     private final Instant nextExpiry;
 
-    private VerdictTable(TopicTable<VerdictEntry> entries, Map<Concern, Instant> heardAt, Instant nextExpiry) {
+    private final Function<Concern, Instant> heartbeats;
+
+    private VerdictTable(
+            TopicTable<VerdictEntry> entries,
+            Map<Concern, Instant> heardAt,
+            Instant nextExpiry,
+            Function<Concern, Instant> heartbeats) {
+        this.heartbeats = heartbeats;
         this.entries = entries;
         this.heardAt = heardAt;
         this.nextExpiry = nextExpiry;
     }
 
-    private static VerdictTable of(TopicTable<VerdictEntry> entries, Map<Concern, Instant> heardAt) {
+    /**
+     * An empty table whose verdicts are also confirmed without an update.
+     *
+     * @param heartbeats when a {@link WatcherHeartbeat} last named the cluster, or {@link Instant#MIN}; called from any thread
+     */
+    public static VerdictTable confirmedBy(Function<Concern, Instant> heartbeats) {
+        return new VerdictTable(new TopicTable<>(), Map.of(), Instant.MAX, heartbeats);
+    }
+
+    private VerdictTable of(TopicTable<VerdictEntry> entries, Map<Concern, Instant> heardAt) {
         Instant next = Instant.MAX;
         for (VerdictEntry entry : entries.all()) {
             next = Instants.earlier(next, Objects.requireNonNullElse(entry.expiresAt(), Instant.MAX));
         }
-        return new VerdictTable(entries, heardAt, next);
+        return new VerdictTable(entries, heardAt, next, heartbeats);
     }
 
     /** A subject expires only through an update of its own concern: a silent watcher has dropped nobody. */
@@ -49,10 +66,8 @@ public final class VerdictTable {
         Map<Concern, Instant> heard = new EnumMap<>(Concern.class);
         heard.putAll(heardAt);
         heard.put(update.concern(), update.at());
-        if (update.verdicts().isEmpty()
-                && update.kind() != Kind.COMPLETE
-                && !update.at().isAfter(nextExpiry)) {
-            return new VerdictTable(entries, heard, nextExpiry);
+        if (update.verdicts().isEmpty() && update.kind() != Kind.COMPLETE && !hasExpiredEntry(update.at())) {
+            return new VerdictTable(entries, heard, nextExpiry, heartbeats);
         }
         Instant expiry = update.at().plus(UNCONFIRMED);
         TopicTable<VerdictEntry> next = entries.copy();
@@ -70,6 +85,16 @@ public final class VerdictTable {
                 && update.at().isAfter(entry.expiresAt())
                 && entry.verdict().concern() == update.concern());
         return of(next, heard);
+    }
+
+    /** Whether an entry waits for an update to remove it. */
+    public boolean hasExpiredEntry(Instant now) {
+        return now.isAfter(nextExpiry);
+    }
+
+    /** The time of the concern's latest update; {@link Instant#MIN} before the first. */
+    public Instant updatedAt(Concern concern) {
+        return heardAt.getOrDefault(concern, Instant.MIN);
     }
 
     /** Returns the table without the matching verdicts. */
@@ -114,7 +139,9 @@ public final class VerdictTable {
 
     /** When the entry was last known to hold. */
     public Instant confirmedAt(VerdictEntry entry) {
-        Instant at = entry.verdict().at();
-        return entry.expiresAt() == null ? heardAt.getOrDefault(entry.verdict().concern(), at) : at;
+        Concern concern = entry.verdict().concern();
+        return entry.expiresAt() == null
+                ? Instants.later(updatedAt(concern), heartbeats.apply(concern))
+                : entry.verdict().at();
     }
 }

@@ -19,7 +19,9 @@ public record VerdictUpdate(String watched, Concern concern, Kind kind, Instant 
         /** A heartbeat with every current verdict of the concern. Sent first, and after a subject has left. */
         COMPLETE,
         /** A verdict that no watcher of this agent vouches for: a host application published it, or the journal restored it. */
-        FOREIGN
+        FOREIGN,
+        /** New evidence in a quiet cluster. A {@link WatcherHeartbeat} follows, which confirms the other verdicts. */
+        FIGURES
     }
 
     public VerdictUpdate {
@@ -46,6 +48,6 @@ public record VerdictUpdate(String watched, Concern concern, Kind kind, Instant 
     }
 
     public boolean isHeartbeat() {
-        return kind == Kind.HEARTBEAT || kind == Kind.COMPLETE;
+        return kind == Kind.HEARTBEAT || kind == Kind.COMPLETE || kind == Kind.FIGURES;
     }
 }

@@ -8,6 +8,7 @@ import io.quorumwatch.judge.ConcernJudge;
 import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.profile.concern.CrossClusterEvaluator;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.time.AgentClock;
@@ -55,9 +56,11 @@ public final class UniverseWatcher extends VerticleBase {
         });
         return Future.join(
                 doubts.completion(),
-                LocalChannel.TABLES
-                        .subscribe(bus, change -> report(Kind.CHANGES, panel.accept(change)))
-                        .completion());
+                // A quiet cluster may begin to share a universe, and has no update that would introduce it.
+                LocalChannel.REPETITIONS
+                        .subscribe(bus, repetitions -> repetitions.tables().forEach(this::accept))
+                        .completion(),
+                LocalChannel.TABLES.subscribe(bus, this::accept).completion());
     }
 
     /** Judges these clusters from now on. May be called from any thread. */
@@ -66,6 +69,13 @@ public final class UniverseWatcher extends VerticleBase {
             report(Kind.CHANGES, panel.watch(plans, clock.wall()));
             return Future.succeededFuture();
         });
+    }
+
+    private void accept(TableChange change) {
+        List<Verdict> changes = panel.accept(change);
+        if (!changes.isEmpty()) {
+            report(Kind.CHANGES, changes);
+        }
     }
 
     private void report(Kind kind, List<Verdict> verdicts) {

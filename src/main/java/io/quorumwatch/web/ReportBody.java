@@ -6,8 +6,9 @@ import io.quorumwatch.bus.JsonForm;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.Json;
 import java.nio.charset.StandardCharsets;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -23,9 +24,17 @@ final class ReportBody {
     private static final String OPENING = "\"components\":{";
 
     /** What stands before and behind a component's age. */
-    private record Written(byte[] before, byte[] behind) {}
+    private record Written(ComponentHealth component, byte[] before, byte[] behind) {
+        boolean differsOnlyInAge(ComponentHealth other) {
+            return component.status() == other.status()
+                    && Objects.equals(component.reason(), other.reason())
+                    && component.since().equals(other.since())
+                    && component.critical() == other.critical()
+                    && component.details().equals(other.details());
+        }
+    }
 
-    private Map<ComponentHealth, Written> written = new IdentityHashMap<>();
+    private Map<String, Written> written = Map.of();
 
     /** Of the last body. The next one is about as long, and growing from nothing would cost as much again. */
     private int length;
@@ -33,15 +42,14 @@ final class ReportBody {
     Buffer of(HealthReport report) {
         SortedMap<String, Object> head = JsonForm.headOf(report);
         byte[] before = encoded(head.headMap(COMPONENTS));
-        Map<ComponentHealth, Written> present =
-                new IdentityHashMap<>(report.components().size());
+        Map<String, Written> present = new HashMap<>(2 * report.components().size());
         Buffer body = Buffer.buffer(length + length / 16).appendBytes(before, 0, before.length - 1);
         body.appendString(before.length > 2 ? "," + OPENING : OPENING);
         boolean first = true;
         for (ComponentHealth component : report.components().values()) {
-            Written parts = written.get(component);
-            parts = parts == null ? write(component) : parts;
-            present.put(component, parts);
+            Written parts = written.get(component.name());
+            parts = parts != null && parts.differsOnlyInAge(component) ? parts : write(component);
+            present.put(component.name(), parts);
             if (!first) {
                 body.appendByte((byte) ',');
             }
@@ -63,6 +71,7 @@ final class ReportBody {
         String text = Json.encode(named);
         int age = text.indexOf(NO_AGE) + NO_AGE.length() - 1;
         return new Written(
+                component,
                 text.substring(1, age).getBytes(StandardCharsets.UTF_8),
                 text.substring(age + 1, text.length() - 1).getBytes(StandardCharsets.UTF_8));
     }

@@ -18,7 +18,9 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
@@ -58,7 +60,7 @@ class HealthAggregatorVertxTest {
         await(aggregator.watch(List.of(ACME)));
         ClusterState serving =
                 ClusterState.initial(ACME).with(Committee.look(3, 1, START).reading());
-        LocalChannel.states("acme").publisher(vertx.eventBus()).accept(serving);
+        LocalChannel.states("acme").publisher(vertx.eventBus()).accept(ScrapeRound.of(serving));
     }
 
     @AfterEach
@@ -192,8 +194,8 @@ class HealthAggregatorVertxTest {
         await(aggregator.watch(List.of(Committee.of(3), plan("lab"))));
         LocalChannel.states("acme")
                 .publisher(vertx.eventBus())
-                .accept(ClusterState.initial(Committee.of(3))
-                        .with(Committee.look(3, 1, START).reading()));
+                .accept(ScrapeRound.of(ClusterState.initial(Committee.of(3))
+                        .with(Committee.look(3, 1, START).reading())));
 
         await(aggregator.watch(List.of(Committee.of(1))));
 
@@ -238,6 +240,21 @@ class HealthAggregatorVertxTest {
         await(aggregator.watch(List.of(ACME)));
 
         assertThat(addresses).containsOnlyOnce(Addresses.verdict("acme"));
+    }
+
+    @Test
+    void aWatchersHeartbeatDropsASubjectThatHasLeftAQuietCluster() throws Exception {
+        say(Saying.firing(Severity.PAGE).on("server-9"));
+        report(VerdictUpdate.of(VerdictUpdate.Kind.COMPLETE, Saying.ok().verdict(START, START)));
+
+        LocalChannel.HEARTBEATS
+                .publisher(vertx.eventBus())
+                .accept(new WatcherHeartbeat(Concern.LEADER, START.plusSeconds(20), Set.of("acme")));
+        await(aggregator.watch(List.of(ACME)));
+
+        assertThat(clusters.verdicts("acme").verdicts())
+                .extracting(Verdict::subject)
+                .containsOnlyNulls();
     }
 
     /** A cluster whose only concern is its leader. */

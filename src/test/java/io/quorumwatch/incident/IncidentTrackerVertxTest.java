@@ -28,6 +28,7 @@ import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.testing.Aggregators;
 import io.quorumwatch.testing.TestClusters;
@@ -156,9 +157,9 @@ class IncidentTrackerVertxTest {
     void publishesAndShowsWhatOpensChangesAndIsResolved() throws Exception {
         LocalChannel.states("acme")
                 .publisher(vertx.eventBus())
-                .accept(ClusterState.initial(ACME)
+                .accept(ScrapeRound.of(ClusterState.initial(ACME)
                         .with(MemberReading.failed(
-                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));
+                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false))));
         say(down());
         Incident opened = next();
         assertThat(opened.state()).isEqualTo(IncidentState.OPENED);
@@ -218,9 +219,9 @@ class IncidentTrackerVertxTest {
         assertThat(next().firstCause().cause()).isEqualTo("unknown");
         LocalChannel.states("acme")
                 .publisher(vertx.eventBus())
-                .accept(ClusterState.initial(ACME)
+                .accept(ScrapeRound.of(ClusterState.initial(ACME)
                         .with(MemberReading.failed(
-                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false)));
+                                "acme", "m2", "committee", clock.wall(), clock.wall(), ScrapeFailure.REFUSED, false))));
         Incident changed = next();
         assertThat(changed.state()).isEqualTo(IncidentState.CHANGED);
         assertThat(changed.firstCause().cause()).isEqualTo("member-stopped");

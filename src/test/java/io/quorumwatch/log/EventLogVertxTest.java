@@ -14,6 +14,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.ScrapeRound;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
@@ -86,8 +87,8 @@ class EventLogVertxTest {
                 ClusterState.initial(Committee.named(cluster, List.of(Committee.member("a", "committee"))));
         LocalChannel.states(cluster)
                 .publisher(vertx.eventBus())
-                .accept(state.with(MemberReading.failed(
-                        cluster, "a", "committee", Instant.EPOCH, Instant.EPOCH, ScrapeFailure.REFUSED, false)));
+                .accept(ScrapeRound.of(state.with(MemberReading.failed(
+                        cluster, "a", "committee", Instant.EPOCH, Instant.EPOCH, ScrapeFailure.REFUSED, false))));
     }
 
     private void doubt() {

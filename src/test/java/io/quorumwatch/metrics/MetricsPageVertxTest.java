@@ -13,6 +13,7 @@ import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.testing.Aggregators;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
@@ -308,7 +309,7 @@ class MetricsPageVertxTest {
         ClusterState state = MetricsFeed.initial("acme").with(reading);
         snapshots.watch(List.of(state.plan()), MetricsFeed.START);
         snapshots.accept(state, MetricsFeed.START);
-        LocalChannel.states("acme").publisher(vertx.eventBus()).accept(state);
+        LocalChannel.states("acme").publisher(vertx.eventBus()).accept(ScrapeRound.of(state));
     }
 
     private static MemberReading reading(Map<Signal, Double> signals) {

@@ -12,10 +12,16 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.health.Saying;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import io.quorumwatch.testing.Aggregators;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
@@ -120,6 +126,31 @@ class UniverseWatcherVertxTest {
     void beatsForEveryClusterThatItJudges() throws Exception {
         assertThat(next(verdict -> verdict.watched().equals("acme")).state()).isEqualTo(VerdictState.UNKNOWN);
         assertThat(next(verdict -> verdict.watched().equals("beta")).state()).isEqualTo(VerdictState.UNKNOWN);
+    }
+
+    @Test
+    void learnsOfAQuietClusterFromItsWatchersHeartbeat() throws Exception {
+        Instant now = Instant.now();
+        Verdict fine = Saying.ok().of("gamma").verdict(now, now);
+        Promise<TableChange> applied = Promise.promise();
+        Waiting.await(LocalChannel.TABLES
+                .subscribe(vertx.eventBus(), change -> {
+                    if (change.update().watched().equals("gamma")) {
+                        applied.tryComplete(change);
+                    }
+                })
+                .completion());
+        LocalChannel.UPDATES.publisher(vertx.eventBus()).accept(VerdictUpdate.of(VerdictUpdate.Kind.COMPLETE, fine));
+        Waiting.await(applied.future());
+        Waiting.await(watcher.watch(List.of(plan("acme"), plan("gamma"))));
+
+        LocalChannel.HEARTBEATS
+                .publisher(vertx.eventBus())
+                .accept(new WatcherHeartbeat(Concern.LEADER, now, Set.of("gamma")));
+
+        assertThat(next(verdict -> verdict.watched().equals("gamma") && verdict.state() != VerdictState.UNKNOWN)
+                        .state())
+                .isEqualTo(VerdictState.OK);
     }
 
     @Test

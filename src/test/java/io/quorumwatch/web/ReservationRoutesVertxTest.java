@@ -118,7 +118,7 @@ class ReservationRoutesVertxTest {
         await(tracker.watch(List.of(Committee.of(3))));
         Promise<ClusterState> state = Promise.promise();
         await(LocalChannel.states("acme")
-                .subscribe(vertx.eventBus(), state::tryComplete)
+                .subscribe(vertx.eventBus(), round -> state.tryComplete(round.latest()))
                 .completion());
 
         assertThat(reserve("a", "server-2", "alice").code()).isZero();

@@ -5,6 +5,7 @@ import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.recovery.LastKnownMembers;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.PollLoop;
@@ -14,6 +15,7 @@ import io.vertx.core.VerticleBase;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +38,10 @@ public final class HistoryRecorder extends VerticleBase {
     private final RecordSampler sampler;
     private final @Nullable RecordFile file;
     private final AgentClock clock;
+
+    /** The states from which the last known members were derived. */
+    private final Map<String, ClusterState> remembered = new HashMap<>();
+
     private @Nullable PollLoop loop;
     private Future<?> saving = Future.succeededFuture();
 
@@ -84,10 +90,12 @@ public final class HistoryRecorder extends VerticleBase {
         history.charts().sample(clusters.all(), now);
         ClusterRecords records = history.records();
         clusters.all().forEach((name, cluster) -> {
-            if (cluster.looked()) {
-                records.remember(name, LastKnownMembers.next(records.members(name), cluster.state(), now));
+            ClusterState state = cluster.state();
+            if (cluster.looked() && !(state.equals(remembered.put(name, state)) && state.isSteady(now))) {
+                records.remember(name, LastKnownMembers.next(records.members(name), state, now));
             }
         });
+        remembered.keySet().retainAll(taken.keySet());
         return null;
     }
 

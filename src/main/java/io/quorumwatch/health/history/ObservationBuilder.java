@@ -12,6 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Builds one {@link Observation} from the samples of a cluster. Not thread-safe. */
 final class ObservationBuilder {
@@ -34,6 +35,7 @@ final class ObservationBuilder {
     private long revision;
     private long checkpoint;
     private List<Long> starts = List.of();
+    private @Nullable ClusterSample latest;
 
     /**
      * Creates an empty observation.
@@ -51,12 +53,25 @@ final class ObservationBuilder {
         return source;
     }
 
+    /** Whether the sample would add nothing: it repeats the latest one of a steady cluster, and no span grows with time alone. */
+    boolean hasRecorded(ClusterSample sample, ObservedStatus status, Instant now) {
+        ClusterState state = sample.state();
+        return status == ObservedStatus.READY
+                && sample.incident() == null
+                && !sample.planned()
+                && !sample.disputed()
+                && state != null
+                && state.isSteady(now)
+                && sample.equals(latest);
+    }
+
     /**
      * Adds a sample, and returns whether the observation should be saved and shared now.
      *
      * @param since from when the sample and the status hold
      */
     boolean add(ClusterSample sample, ObservedStatus status, Instant since, Instant now) {
+        latest = sample;
         long from = since.toEpochMilli();
         long until = now.toEpochMilli();
         List<Period> periods = sample.periods();

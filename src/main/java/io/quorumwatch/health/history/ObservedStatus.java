@@ -5,10 +5,9 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.state.Service;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Comparator;
 import java.util.Set;
 
 /** A health status that tells a fault from a lack of data. When components differ, the later constant applies. */
@@ -25,14 +24,12 @@ enum ObservedStatus {
             Service.Reason.CANNOT_SEE.word(),
             Condition.WATCHER_BLIND.key());
 
-    /** The status of each cluster in a report. */
-    static Map<String, ObservedStatus> ofClusters(HealthReport report) {
-        Map<String, ObservedStatus> clusters = new HashMap<>();
-        report.components()
-                .forEach((name, component) -> clusters.merge(
-                        name.substring(0, name.indexOf('/')), of(component), (a, b) -> a.compareTo(b) > 0 ? a : b));
-        clusters.remove(ClusterConfig.AGENT);
-        return clusters;
+    /** The status of one cluster in a report. */
+    static ObservedStatus of(HealthReport report, String cluster) {
+        return Aggregate.partOf(report, cluster).values().stream()
+                .map(ObservedStatus::of)
+                .max(Comparator.naturalOrder())
+                .orElse(UNKNOWN);
     }
 
     private static ObservedStatus of(ComponentHealth component) {

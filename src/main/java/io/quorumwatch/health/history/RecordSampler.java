@@ -1,10 +1,12 @@
 package io.quorumwatch.health.history;
 
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.health.Aggregate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes this agent's observations into the {@link ClusterRecords}. A step of the wall clock ends them all and begins new ones, so it never
@@ -27,6 +29,8 @@ public final class RecordSampler {
 
     private final ClusterRecords records;
     private final Map<String, ObservationBuilder> observations = new HashMap<>();
+    private final Map<String, ObservedStatus> statuses = new HashMap<>();
+    private @Nullable HealthReport lastReport;
     private boolean started;
     private Instant sampledAt = Instant.EPOCH;
     private long sampledNanos;
@@ -61,17 +65,28 @@ public final class RecordSampler {
             steadySinceNanos = nanos;
         }
         Instant since = elapsed.compareTo(MAX_AGE) > 0 ? now : sampledAt;
-        Map<String, ObservedStatus> statuses =
-                report.generatedAt().isBefore(now.minus(MAX_AGE)) ? Map.of() : ObservedStatus.ofClusters(report);
+        boolean fresh = !report.generatedAt().isBefore(now.minus(MAX_AGE));
+        forgetChangedStatuses(report);
         endObservationsWithout(samples);
         samples.forEach((cluster, sample) ->
-                add(cluster, sample, statuses.getOrDefault(cluster, ObservedStatus.UNKNOWN), since, now));
+                add(cluster, sample, fresh ? statusOf(cluster, report) : ObservedStatus.UNKNOWN, since, now));
         sampledAt = now;
         sampledNanos = nanos;
         if (nanos - prunedNanos >= PRUNE_INTERVAL.toNanos()) {
             prunedNanos = nanos;
             records.prune(now, nanos - steadySinceNanos >= CLOCK_TRUSTED_AFTER.toNanos());
         }
+    }
+
+    private void forgetChangedStatuses(HealthReport report) {
+        if (lastReport != null) {
+            Aggregate.changedClusters(lastReport, report).forEach(statuses::remove);
+        }
+        lastReport = report;
+    }
+
+    private ObservedStatus statusOf(String cluster, HealthReport report) {
+        return statuses.computeIfAbsent(cluster, name -> ObservedStatus.of(report, name));
     }
 
     /** A step that undoes the previous one shows that the clock was wrong in between, and by how much. */
@@ -90,6 +105,7 @@ public final class RecordSampler {
             ClusterSample sample = samples.get(cluster);
             if (sample == null || !sample.source().equals(builder.source())) {
                 observations.remove(cluster);
+                statuses.remove(cluster);
                 if (!records.record(cluster).observations().isEmpty()) {
                     records.add(cluster, builder.build());
                 }
@@ -103,6 +119,9 @@ public final class RecordSampler {
             builder = new ObservationBuilder(
                     sample.source(), notBefore, records.view(cluster, now).events());
             observations.put(cluster, builder);
+        }
+        if (builder.hasRecorded(sample, status, now)) {
+            return;
         }
         if (builder.add(sample, status, since, now)) {
             records.add(cluster, builder.build());

@@ -41,6 +41,7 @@ final class LagPart implements RaftRules.Part {
     private final LagTrend trend;
     private final CommitLedger commits;
     private final Map<String, Lag> lags = new HashMap<>();
+    private boolean figuresChanged;
 
     LagPart(WatchPlan plan, CommitLedger commits) {
         this.plan = plan;
@@ -59,6 +60,20 @@ final class LagPart implements RaftRules.Part {
         private double seconds = Double.NaN;
     }
 
+    /** Like {@link #assess}, unless every member's lag is the same as at the last call. */
+    void assessNewFigures(Instant now, ClusterView view, Findings findings) {
+        if (figuresChanged) {
+            figuresChanged = false;
+            assess(now, view, findings);
+        }
+    }
+
+    private void show(Lag lag, double entries, double seconds) {
+        figuresChanged |= Double.compare(entries, lag.shown) != 0 || Double.compare(seconds, lag.seconds) != 0;
+        lag.shown = entries;
+        lag.seconds = seconds;
+    }
+
     @Override
     public void change(WatchPlan changed, Set<String> members) {
         plan = changed;
@@ -74,7 +89,7 @@ final class LagPart implements RaftRules.Part {
         double index = reading.signals().get(Signal.COMMIT_INDEX);
         double proven = reading.signals().get(Signals.PROVEN_LAG);
         if (leader == null || leader == member || (Double.isNaN(index) && Double.isNaN(proven))) {
-            lags.remove(member.name());
+            figuresChanged |= lags.remove(member.name()) != null;
             return;
         }
         CommitSeries led = commits.of(leader.name());
@@ -105,8 +120,7 @@ final class LagPart implements RaftRules.Part {
 
     /** Stale indexes move in steps, so a lag counts as growing while it is more than twice what it was when it began. */
     private void readProven(Lag lag, double entries, MemberReading reading) {
-        lag.shown = entries;
-        lag.seconds = Double.NaN;
+        show(lag, entries, Double.NaN);
         if (entries <= plan.limit(Limit.RAFT_LAG_ENTRIES)) {
             lag.readings = 0;
         } else if (!reading.extra() && ++lag.readings == 1) {
@@ -143,14 +157,15 @@ final class LagPart implements RaftRules.Part {
         return led.at(before) - look.index() > plan.limit(Limit.RAFT_LAG_ENTRIES);
     }
 
-    private static void measure(Lag lag, CommitSeries led, MemberReading reading, double index) {
+    private void measure(Lag lag, CommitSeries led, MemberReading reading, double index) {
         Duration took = Duration.between(reading.askedAt(), reading.answeredAt());
         double leaderIndex = led.at(reading.askedAt().plusNanos(took.toNanos() / 2));
-        lag.shown = Double.isNaN(leaderIndex) ? Double.NaN : Math.max(0, Math.floor(leaderIndex - index));
+        double entries = Double.isNaN(leaderIndex) ? Double.NaN : Math.max(0, Math.floor(leaderIndex - index));
         Instant passed = led.exceeded(index);
-        lag.seconds = passed == null || lag.shown == 0
+        double seconds = passed == null || entries == 0
                 ? 0
                 : Math.max(0, Duration.between(passed, reading.answeredAt()).toMillis() / 1000.0);
+        show(lag, entries, seconds);
     }
 
     @Override

@@ -103,7 +103,7 @@ public final class RaftRules implements Rules {
     /** Metrics and charts show each member's lag. */
     @Override
     public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
-        lag.assess(now, view, findings);
+        lag.assessNewFigures(now, view, findings);
     }
 
     @Override

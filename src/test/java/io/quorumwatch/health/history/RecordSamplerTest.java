@@ -8,10 +8,13 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.health.history.ClusterRecords.Cursor;
 import io.quorumwatch.health.history.RecordView.Outage;
 import io.quorumwatch.health.history.RecordView.State;
+import io.quorumwatch.incident.diagnosis.Case;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ServiceTimeline.Kind;
 import io.quorumwatch.state.ServiceTimeline.Period;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -37,6 +40,23 @@ class RecordSamplerTest {
         assertThat(day()).isEqualTo(strip("u".repeat(93) + "ran", 1809, 1, 2));
         assertThat(StatusStrip.Scale.DAY.from(acme.now)).isEqualTo("2026-04-30T12:45:00Z");
         assertThat(StatusStrip.ofMonth(acme.view()).intervals()).isEqualTo("u".repeat(29) + "p");
+    }
+
+    @Test
+    void aSteadyClusterIsRecordedOncePerStateUnlessItsHealthIsImpaired() {
+        ClusterState state = Case.etcd(3).passes(60).state();
+        Instant now = state.reading().answeredAt();
+        ClusterSample sample = new ClusterSample("", state.timeline().counted(), state, false, false, null);
+        ClusterSample planned = new ClusterSample("", sample.periods(), state, false, true, null);
+        ObservationBuilder builder = new ObservationBuilder("", 0, List.of());
+        assertThat(builder.hasRecorded(sample, ObservedStatus.READY, now)).isFalse();
+
+        assertThat(builder.add(sample, ObservedStatus.READY, now, now)).isTrue();
+        assertThat(builder.hasRecorded(sample, ObservedStatus.READY, now)).isTrue();
+        assertThat(builder.hasRecorded(sample, ObservedStatus.AFFECTED, now)).isFalse();
+
+        var unused = builder.add(planned, ObservedStatus.READY, now, now);
+        assertThat(builder.hasRecorded(planned, ObservedStatus.READY, now)).isFalse();
     }
 
     @Test

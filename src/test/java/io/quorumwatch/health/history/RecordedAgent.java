@@ -1,6 +1,8 @@
 package io.quorumwatch.health.history;
 
+import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.health.Aggregate;
@@ -23,6 +25,10 @@ final class RecordedAgent {
 
     /** The model's first second. */
     static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** Service is recorded from the timeline alone, also while health is ready and repeated samples are skipped. */
+    private static final ComponentHealth READY =
+            new ComponentHealth("kv/service", HealthStatus.READY, null, START, START, true, Map.of());
 
     ClusterRecords records;
     boolean running;
@@ -80,7 +86,7 @@ final class RecordedAgent {
             }
         }
         if (second % RecordSampler.INTERVAL.toSeconds() == 0) {
-            HealthReport report = Aggregate.of(new TreeMap<>(), now, Map.of());
+            HealthReport report = Aggregate.of(new TreeMap<>(Map.of(READY.name(), READY)), now, Map.of());
             sampler.sample(samples(), report, now, Duration.ofSeconds(second).toNanos());
             file.saveChanges();
         }

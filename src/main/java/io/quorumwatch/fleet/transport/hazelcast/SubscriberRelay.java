@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Origin;
+import io.quorumwatch.state.Repetitions;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
@@ -119,13 +120,17 @@ final class SubscriberRelay extends VerticleBase {
                 && repeatsTo(address)) {
             enqueue(address, List.of(members).iterator());
         } else if (body instanceof TableChange change) {
-            String verdicts = Addresses.verdict(change.update().watched());
-            enqueue(
-                    verdicts,
-                    repeatsTo(verdicts)
-                            ? change.published()
-                            : change.transitions().iterator());
+            relay(change);
+        } else if (body instanceof Repetitions repetitions) {
+            repetitions.tables().forEach(this::relay);
         }
+    }
+
+    private void relay(TableChange change) {
+        String verdicts = Addresses.verdict(change.update().watched());
+        enqueue(
+                verdicts,
+                repeatsTo(verdicts) ? change.published() : change.transitions().iterator());
     }
 
     private boolean repeatsTo(String address) {

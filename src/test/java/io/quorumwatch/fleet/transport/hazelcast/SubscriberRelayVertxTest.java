@@ -10,9 +10,11 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.Repetitions;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WatcherHeartbeat;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
@@ -90,6 +92,19 @@ class SubscriberRelayVertxTest {
                 "the change",
                 Waiting.LIMIT,
                 () -> assertThat(List.copyOf(received)).containsExactly(CHANGED));
+    }
+
+    @Test
+    void theVerdictsOfAQuietClusterAreRepeatedToASubscriber() throws Exception {
+        start(Set.of(ADDRESS));
+        VerdictTable table = VerdictTable.EMPTY.with(VerdictUpdate.of(VerdictUpdate.Kind.COMPLETE, OK));
+        WatcherHeartbeat heartbeat = new WatcherHeartbeat(Concern.LEADER, Instant.EPOCH.plusSeconds(5), Set.of("acme"));
+        Repetitions repetitions = new Repetitions(List.of(new TableChange(heartbeat.updateOf("acme"), table, table)));
+
+        Eventually.passes("a repetition", Waiting.LIMIT, () -> {
+            LocalChannel.REPETITIONS.publisher(agent.eventBus()).accept(repetitions);
+            assertThat(List.copyOf(received)).contains(OK.repeatedAt(heartbeat.at()));
+        });
     }
 
     @Test
