@@ -20,19 +20,7 @@ class QuietMinuteVertxTest {
     @Test
     void aSingleAgent() throws Exception {
         try (VirtualAgent deployed = new VirtualAgent(false)) {
-            AtomicReference<HealthReport> last = new AtomicReference<>(deployed.agent.health());
-            Runnable copies = () -> {
-                HealthReport report = deployed.agent.health();
-                List<String> replaced =
-                        ChunkedMap.replacedKeys(last.getAndSet(report).components(), report.components());
-                if (replaced == null) {
-                    deployed.count("copies of the report");
-                } else {
-                    replaced.stream()
-                            .filter(name -> name.startsWith("kv/"))
-                            .forEach(name -> deployed.count("replaced components"));
-                }
-            };
+            Runnable copies = copiesOfTheReport(deployed);
 
             assertThat(quietMinute(deployed, copies))
                     .doesNotContainKey("copies of the report")
@@ -70,7 +58,11 @@ class QuietMinuteVertxTest {
             Runnable rebuilds =
                     countNew(deployed, "rebuilds", () -> fleet.view().clusters().get("kv"));
 
-            assertThat(quietMinute(deployed, rebuilds)).containsEntry("rebuilds", 240);
+            Runnable copies = copiesOfTheReport(deployed);
+
+            assertThat(quietMinute(deployed, () -> List.of(rebuilds, copies).forEach(Runnable::run)))
+                    .containsEntry("rebuilds", 2)
+                    .doesNotContainKey("copies of the report");
         }
     }
 
@@ -93,6 +85,22 @@ class QuietMinuteVertxTest {
 
         assertThat(deployed.agent.health().status()).isEqualTo(HealthStatus.READY);
         return Map.copyOf(deployed.counts);
+    }
+
+    private static Runnable copiesOfTheReport(VirtualAgent deployed) {
+            AtomicReference<HealthReport> last = new AtomicReference<>(deployed.agent.health());
+            return () -> {
+                HealthReport report = deployed.agent.health();
+                List<String> replaced =
+                        ChunkedMap.replacedKeys(last.getAndSet(report).components(), report.components());
+                if (replaced == null) {
+                    deployed.count("copies of the report");
+                } else {
+                    replaced.stream()
+                            .filter(name -> name.startsWith("kv/"))
+                            .forEach(name -> deployed.count("replaced components"));
+                }
+            };
     }
 
     /** Returns an observer that counts how often the value is another object. */

@@ -45,6 +45,11 @@ record ClusterStatus(FleetView.Cluster view, @Nullable HealthReport health, bool
                 differing);
     }
 
+    /** Whether agents differ in their configuration of the cluster, or in whether they reach it. */
+    boolean isDisputed() {
+        return !differing.isEmpty() || view.watchers().stream().anyMatch(FleetView.Watcher::cutOff);
+    }
+
     private static FleetView.Watcher watcher(String agent, Opinion opinion) {
         return new FleetView.Watcher(agent, opinion.ready(), opinion.cutOff(), worst(opinion), opinion.summary());
     }

@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs this agent's part of the fleet. Public methods may be called from any thread. */
+/**
+ * Runs this agent's part of the fleet. Each tick visits only the clusters that have changed, here or on another agent, or that wait for time
+ * to pass. Public methods may be called from any thread.
+ */
 public final class FleetCoordinator extends VerticleBase {
 
     static final Duration INTERVAL = Duration.ofMillis(250);
@@ -45,7 +48,9 @@ public final class FleetCoordinator extends VerticleBase {
     private final WatchScheduler scheduler;
     private final JoinState join = new JoinState();
     private final Map<String, SharedCluster> clusters = new ConcurrentHashMap<>();
-    private final SortedMap<String, ClusterStatus> statuses = new TreeMap<>();
+    private final Set<String> toVisit = ConcurrentHashMap.newKeySet();
+    private final SharedMap<ClusterStatus> statuses = new SharedMap<>();
+    private final SortedMap<String, ClusterStatus> disputed = new TreeMap<>();
     private final Set<String> failing = new HashSet<>();
     private final Promise<Void> handedOver = Promise.promise();
     private Map<String, String> settings = Map.of();
@@ -68,7 +73,7 @@ public final class FleetCoordinator extends VerticleBase {
         replicator = new Replicator(transport, clock, name -> cluster(name).markChanged());
         checkpoints = new CheckpointTransfer(transport, exchange, clock);
         scheduler = new WatchScheduler(monitor, checkpoints, clock);
-        snapshot = new FleetSnapshot(FleetView.initial(transport.self(), replicas), List.of(), clock.nanos(), false);
+        snapshot = new FleetSnapshot(FleetView.initial(transport.self(), replicas), Collections.emptySortedMap(), List.of(), clock.nanos(), false);
     }
 
     /** Call once before deployment, when the agent watches all configured clusters and has restored the journal. */
@@ -113,6 +118,19 @@ public final class FleetCoordinator extends VerticleBase {
         return context == null || handedOver.future().isComplete()
                 ? Future.succeededFuture()
                 : OnContext.run(context, this::leave);
+    }
+
+    /** Must follow every change of a cluster's {@link Observation}, except one of scrape times and figures. */
+    public void onLocalChange(String cluster) {
+        SharedCluster shared = clusters.get(cluster);
+        if (shared != null) {
+            shared.markChanged();
+        }
+    }
+
+    /** Follows a change of scrape times or figures, which is shared only when the last figures are old. */
+    public void onLocalFigures(String cluster) {
+        toVisit.add(cluster);
     }
 
     public FleetView view() {
@@ -182,7 +200,14 @@ public final class FleetCoordinator extends VerticleBase {
             clusters.values().forEach(SharedCluster::markChanged);
         }
         Instant now = clock.wall();
-        clusters.forEach((name, cluster) -> update(name, cluster, now, nanos));
+        for (String name : List.copyOf(toVisit)) {
+            toVisit.remove(name);
+            SharedCluster cluster = clusters.get(name);
+            if (cluster != null) {
+                update(name, cluster, now, nanos);
+                scheduler.onUpdate(name, cluster.watch());
+            }
+        }
         snapshot = snapshot(membership, nanos);
         scheduler.apply(clusters);
         if (leavingSinceNanos != null
@@ -200,38 +225,52 @@ public final class FleetCoordinator extends VerticleBase {
         try {
             if (cluster.needsUpdate(nanos)) {
                 replicator.log().put(name, cluster.update(agents, replicator.entries(name), now, nanos));
-                statuses.compute(name, (key, before) -> cluster.isRemoved() ? null : cluster.status());
+                show(name, cluster.isRemoved() ? null : cluster.status());
                 failing.remove(name);
             } else if (cluster.isExpired(nanos)) {
                 clusters.remove(name);
-                statuses.remove(name);
+                show(name, null);
                 replicator.forget(name);
                 cluster.close(now);
+            }
+            if (cluster.isWaiting()) {
+                toVisit.add(name);
             }
         } catch (RuntimeException e) {
             // Withdrawing the entry makes the other agents take over.
             replicator.log().put(name, ClusterEntry.EMPTY);
-            statuses.computeIfPresent(
-                    name, (key, old) -> new ClusterStatus(old.view(), null, old.critical(), old.differing()));
+            ClusterStatus old = statuses.entries().get(name);
+            if (old != null) {
+                show(name, new ClusterStatus(old.view(), null, old.critical(), old.differing()));
+            }
+            cluster.markChanged();
             if (failing.add(name)) {
                 logger.atError().addKeyValue("cluster_id", name).setCause(e).log("fleet_update_failed");
             }
         }
     }
 
+    private void show(String name, @Nullable ClusterStatus status) {
+        if (status == null) {
+            statuses.remove(name);
+        } else {
+            statuses.put(name, status);
+        }
+        disputed.compute(name, (key, before) -> status != null && status.isDisputed() ? status : null);
+    }
+
     private FleetSnapshot snapshot(Membership membership, long nanos) {
-        SortedMap<String, FleetView.Cluster> views = new TreeMap<>();
-        statuses.forEach((name, status) -> views.put(name, status.view()));
         FleetView view = new FleetView(
                 transport.self(),
                 replicas,
                 join.joining(),
                 problem(membership),
-                FleetSnapshot.agents(agents, settings, statuses.values(), replicator::age),
-                Collections.unmodifiableSortedMap(views));
+                FleetSnapshot.agents(agents, settings, disputed.values(), replicator::age),
+                statuses.snapshot().view(ClusterStatus::view));
         return new FleetSnapshot(
                 view,
-                List.copyOf(statuses.values()),
+                statuses.snapshot().view(status -> status),
+List.copyOf(disputed.values()),
                 nanos,
                 !join.joining() && !snapshot.view().joining());
     }
@@ -247,7 +286,7 @@ public final class FleetCoordinator extends VerticleBase {
 
     private SharedCluster cluster(String name) {
         return clusters.computeIfAbsent(
-                name, key -> new SharedCluster(key, transport.self(), replicas, monitor, this::isContinued, clock));
+                name, key -> new SharedCluster(key, transport.self(), replicas, monitor, this::isContinued, () -> toVisit.add(key), clock));
     }
 
     private boolean isContinued(String incidentId) {

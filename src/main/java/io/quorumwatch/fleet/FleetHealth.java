@@ -16,17 +16,21 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import io.quorumwatch.internal.ChunkedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Extends the local health report to the whole fleet. Used on the health aggregator's context. */
+/** Extends the local health report to the whole fleet, and revises only the clusters that have changed. Used on the health aggregator's context. */
 public final class FleetHealth implements HealthOverlay {
 
     private static final String COMPONENT = ClusterConfig.AGENT + "/fleet";
@@ -36,8 +40,33 @@ public final class FleetHealth implements HealthOverlay {
     private final Supplier<List<Incident>> incidents;
     private final HealthSnapshot local;
     private final AgentClock clock;
+    private final SharedMap<Line> lines = new SharedMap<>();
+    private final SortedSet<String> impaired = new TreeSet<>();
+    private SortedMap<String, ClusterStatus> clusters = Collections.emptySortedMap();
+    private Set<String> heard = Set.of();
     private HealthReport previous;
     private long edition;
+
+    /**
+     * Where a component comes from.
+     *
+     * @param health null for one of the agent's own report
+     * @param agent the agent whose heartbeats confirm it; null for one that the fleet itself derives
+     */
+    private record Line(String name, @Nullable ComponentHealth health, @Nullable String agent) {
+        ComponentHealth stored(HealthReport own) {
+            return health == null ? Objects.requireNonNull(own.components().get(name)) : health;
+        }
+
+        ComponentHealth current(HealthReport own, Map<String, Instant> heardAt) {
+            if (health == null) {
+                return stored(own);
+            }
+            Instant judgedAt = agent == null ? own.generatedAt() : Objects.requireNonNull(heardAt.get(agent));
+            return new ComponentHealth(
+                    name, health.status(), health.reason(), health.since(), judgedAt, health.critical(), health.details());
+        }
+    }
 
     /**
      * Creates the overlay.
@@ -56,19 +85,23 @@ public final class FleetHealth implements HealthOverlay {
 
     @Override
     public HealthReport apply(HealthReport own) {
+        Set<String> changed = new HashSet<>(Aggregate.changedClusters(local.report(), own));
         local.show(own);
+        changed.forEach(coordinator::onLocalChange);
         FleetSnapshot fleet = coordinator.snapshot();
         Instant now = own.generatedAt();
-        SortedMap<String, ComponentHealth> components = new TreeMap<>(Aggregate.partOf(own, ClusterConfig.AGENT));
-        components.put(COMPONENT, fleetComponent(fleet.view(), now));
         Map<String, Instant> heardAt = new HashMap<>();
         if (!fleet.isExpired(clock.nanos())) {
             fleet.view().agents().forEach(agent -> heardAt.put(agent.name(), now.minus(agent.age())));
             heardAt.remove(fleet.view().self());
         }
-        for (ClusterStatus cluster : fleet.clusters()) {
-            components(cluster, own, heardAt).forEach(component -> components.put(component.name(), component));
-        }
+        changed.addAll(advance(fleet.clusters(), heardAt.keySet()));
+        changed.remove(ClusterConfig.AGENT);
+        changed.forEach(name -> replace(name, linesOf(clusters.get(name), own), own));
+        List<Line> agent = new ArrayList<>(ownLines(ClusterConfig.AGENT, own));
+        agent.add(new Line(COMPONENT, fleetComponent(fleet, now), null));
+        replace(ClusterConfig.AGENT, agent, own);
+        SortedMap<String, ComponentHealth> components = lines.snapshot().view(line -> line.current(own, heardAt));
         Map<String, Object> details = new HashMap<>(own.details());
         details.keySet().removeAll(Set.of("reason", "incidents"));
         List<Incident> open = incidents.get();
@@ -80,8 +113,8 @@ public final class FleetHealth implements HealthOverlay {
                             .map(HealthState::summaryOf)
                             .toList());
         }
-        HealthReport merged = fleet.clusters().isEmpty() ? own : Aggregate.of(components, now, details);
-        if (!sameStatuses(previous, merged)) {
+        HealthReport merged = fleet.clusters().isEmpty() ? own : Aggregate.of(components, impaired.stream().map(components::get).toList(), now, details);
+        if (!Aggregate.changedComponents(previous, merged).isEmpty()) {
             edition++;
         }
         previous = merged;
@@ -93,40 +126,67 @@ public final class FleetHealth implements HealthOverlay {
         return edition;
     }
 
-    private Collection<ComponentHealth> components(
-            ClusterStatus cluster, HealthReport own, Map<String, Instant> heardAt) {
-        HealthReport remote = cluster.health();
-        Instant heard = remote == null
-                ? null
-                : heardAt.get(cluster.view().watchers().get(0).agent());
-        if (remote != null && heard != null) {
-            // Each heartbeat confirms that the statuses still apply.
-            return remote.components().values().stream()
-                    .map(each -> new ComponentHealth(
-                            each.name(),
-                            each.status(),
-                            each.reason(),
-                            each.since(),
-                            heard,
-                            each.critical(),
-                            each.details()))
-                    .toList();
+    /** Takes the fleet's latest state, and returns the clusters that may differ from the previous one. */
+    private Collection<String> advance(SortedMap<String, ClusterStatus> next, Set<String> agents) {
+        Collection<String> changed = agents.equals(heard) ? ChunkedMap.replacedKeys(clusters, next) : null;
+        if (changed == null) {
+            changed = new HashSet<>(clusters.keySet());
+            changed.addAll(next.keySet());
         }
-        String name = cluster.view().name();
-        Collection<ComponentHealth> watched = Aggregate.partOf(own, name).values();
-        return watched.isEmpty()
-                ? List.of(component(
-                        name + "/" + Concern.WATCHER.word(),
-                        HealthStatus.NOT_READY,
-                        UnknownReason.STALE.word(),
-                        cluster.critical(),
-                        Map.of("why", "unwatched"),
-                        own.generatedAt()))
-                : watched;
+        clusters = next;
+        heard = agents;
+        return changed;
     }
 
-    private ComponentHealth fleetComponent(FleetView view, Instant now) {
-        List<String> cutOff = view.clusters().values().stream()
+    private List<Line> linesOf(@Nullable ClusterStatus cluster, HealthReport own) {
+        if (cluster == null) {
+            return List.of();
+        }
+        HealthReport remote = cluster.health();
+        String agent = remote == null ? null : cluster.view().watchers().get(0).agent();
+        if (remote != null && heard.contains(agent)) {
+            return remote.components().values().stream()
+                    .map(each -> new Line(each.name(), each, agent))
+                    .toList();
+        }
+        List<Line> watched = ownLines(cluster.view().name(), own);
+        if (!watched.isEmpty()) {
+            return watched;
+        }
+        ComponentHealth unwatched = component(
+                cluster.view().name() + "/" + Concern.WATCHER.word(),
+                HealthStatus.NOT_READY,
+                UnknownReason.STALE.word(),
+                cluster.critical(),
+                Map.of("why", "unwatched"),
+                own.generatedAt());
+        return List.of(new Line(unwatched.name(), unwatched, null));
+    }
+
+    private static List<Line> ownLines(String cluster, HealthReport own) {
+        return Aggregate.partOf(own, cluster).keySet().stream()
+                .map(name -> new Line(name, null, null))
+                .toList();
+    }
+
+    private void replace(String cluster, List<Line> next, HealthReport own) {
+        // '0' is the character after '/'.
+        Set<String> gone = new HashSet<>(lines.entries().subMap(cluster + "/", cluster + "0").keySet());
+        gone.forEach(impaired::remove);
+        for (Line line : next) {
+            gone.remove(line.name());
+            lines.put(line.name(), line);
+            if (line.stored(own).status() != HealthStatus.READY) {
+                impaired.add(line.name());
+            }
+        }
+        gone.forEach(lines::remove);
+    }
+
+    private ComponentHealth fleetComponent(FleetSnapshot fleet, Instant now) {
+        FleetView view = fleet.view();
+        List<String> cutOff = fleet.disputed().stream()
+                .map(ClusterStatus::view)
                 .flatMap(cluster -> cluster.watchers().stream()
                         .filter(FleetView.Watcher::cutOff)
                         .map(watcher -> watcher.agent() + " from " + cluster.name()))
@@ -168,20 +228,5 @@ public final class FleetHealth implements HealthOverlay {
         ComponentHealth before = previous.components().get(name);
         Instant since = before != null && Objects.equals(before.reason(), reason) ? before.since() : now;
         return new ComponentHealth(name, status, reason, since, now, critical, details);
-    }
-
-    /** Whether two reports differ at most in times and figures. */
-    static boolean sameStatuses(HealthReport one, HealthReport other) {
-        Iterator<ComponentHealth> others = other.components().values().iterator();
-        return one.components().size() == other.components().size()
-                && one.components().values().stream().allMatch(each -> sameStatus(each, others.next()));
-    }
-
-    private static boolean sameStatus(ComponentHealth one, ComponentHealth other) {
-        return one.name().equals(other.name())
-                && one.status() == other.status()
-                && one.critical() == other.critical()
-                && Objects.equals(one.reason(), other.reason())
-                && Objects.equals(one.details().get("severity"), other.details().get("severity"));
     }
 }

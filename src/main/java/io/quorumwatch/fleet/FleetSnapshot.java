@@ -7,16 +7,18 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * The coordinator's output, for readers on any thread.
  *
+ * @param disputed the clusters that are {@linkplain ClusterStatus#isDisputed disputed}, by name
  * @param nanos when it was made, by the monotonic clock
  * @param mayNotify whether local subscribers have had time to receive the current incidents
  */
-record FleetSnapshot(FleetView view, List<ClusterStatus> clusters, long nanos, boolean mayNotify) {
+record FleetSnapshot(FleetView view, SortedMap<String, ClusterStatus> clusters, List<ClusterStatus> disputed, long nanos, boolean mayNotify) {
 
     static List<FleetView.Agent> agents(
             Map<String, AgentStatus> live,

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** The rest of the agent, as the fleet uses it. Called on the coordinator's context, on which futures must also complete. */
 public interface LocalMonitor {
 
-    /** Returns null if the cluster is not watched. */
+    /** Returns null if the cluster is not watched. Changes must be reported to {@link FleetCoordinator#onLocalChange}. */
     @Nullable
     Observation observe(String cluster);
 

@@ -42,6 +42,7 @@ final class SecondOpinion {
     private Set<String> disputed = Set.of();
 
     private @Nullable Incident reported;
+    private boolean unanimous;
 
     /** The observation without what is suppressed. */
     record Result(Reachability reachability, @Nullable Incident incident, List<Verdict> verdicts) {}
@@ -74,11 +75,17 @@ final class SecondOpinion {
             disputed = Set.of();
             waitingSinceNanos = null;
         }
+        unanimous = peers.stream().allMatch(peer -> peer.unreachable().equals(unreachable));
         boolean cutOff = !confirmed.isEmpty() || !disputed.isEmpty();
         return new Result(
                 new Reachability(local.reached().size(), unreachable, failure, refute(local, peers, now), cutOff),
                 reported,
                 verdicts);
+    }
+
+    /** Whether no exchange is under way, so that neither time nor a repeated scrape changes the result. */
+    boolean isSettled() {
+        return unanimous && disputed.isEmpty();
     }
 
     /** Whether the agent reaches the members again. The suppressed conditions are in their recovery period and must be discarded. */

@@ -29,10 +29,11 @@ final class SharedCluster {
     private final int replicas;
     private final LocalMonitor monitor;
     private final Predicate<String> isContinued;
+    private final Runnable onChange;
     private final Ownership ownership;
     private final UnwatchedRule unwatched = new UnwatchedRule();
     private final IncidentReplica incident = new IncidentReplica();
-    private final AtomicBoolean changed = new AtomicBoolean(true);
+    private final AtomicBoolean changed = new AtomicBoolean();
     private final Deliveries deliveries;
 
     /** Includes agents that are gone: losing an agent must not look like removing its clusters. */
@@ -55,8 +56,9 @@ final class SharedCluster {
             int replicas,
             LocalMonitor monitor,
             Predicate<String> isContinued,
-            AgentClock clock) {
+            Runnable onChange, AgentClock clock) {
         this.isContinued = isContinued;
+        this.onChange = onChange;
         this.name = name;
         this.self = self;
         this.replicas = replicas;
@@ -81,12 +83,14 @@ final class SharedCluster {
         if (memory.open() != null) {
             incident.restore(memory.open(), memory.standing());
         }
+        markChanged();
     }
 
     /** Continues the incident and the pending periods of a cluster that was renamed to this one. */
     void inherit(SharedCluster previous) {
         incident.inherit(previous.incident, name);
         ownership.inherit(previous.ownership);
+        markChanged();
     }
 
     /** Whether this agent has the cluster configured, and knows this incident of it. */
@@ -101,11 +105,18 @@ final class SharedCluster {
     /** May be called from any thread. */
     void markChanged() {
         changed.set(true);
+        onChange.run();
     }
 
-    /** Clusters that other agents watch cost nothing until a message changes them. */
     boolean needsUpdate(long nanos) {
-        return changed.getAndSet(false) || ownership.watch() != null || unwatched.isDue(nanos);
+        Watch watch = ownership.watch();
+        return changed.getAndSet(false) || unwatched.isDue(nanos) || (watch != null && watch.needsUpdate(nanos));
+    }
+
+    /** Whether time alone can make it need an update, or expire. */
+    boolean isWaiting() {
+        Watch watch = ownership.watch();
+        return specs.isEmpty() || unwatched.isPending() || (watch != null && !watch.isSettled());
     }
 
     /**
@@ -154,8 +165,13 @@ final class SharedCluster {
         int rank = notifiers.indexOf(self);
         deliveries.rankBehind(notifiers.subList(0, rank), activePeers());
         if (rank == 0) {
+            SharedIncident before = incident.current();
             boolean wasOpen = hasOpenIncident();
             mergeOpinions(now);
+            if (!Objects.equals(before, incident.current())) {
+                // The watch and the ownership have seen only the previous state.
+                markChanged();
+            }
             if (!wasOpen && hasOpenIncident()) {
                 deliveries.onOpened();
             }

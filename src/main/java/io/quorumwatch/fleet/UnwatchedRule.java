@@ -36,6 +36,10 @@ final class UnwatchedRule {
         return !firing && hasElapsed(nanos);
     }
 
+    boolean isPending() {
+        return sinceNanos != null && !firing;
+    }
+
     private boolean hasElapsed(long nanos) {
         return sinceNanos != null && nanos - sinceNanos >= PENDING.toNanos();
     }

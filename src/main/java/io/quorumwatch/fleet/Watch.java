@@ -6,6 +6,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.incident.journal.ClusterMemory;
+import io.quorumwatch.health.Aggregate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -69,6 +70,19 @@ final class Watch {
     @Nullable
     Opinion opinion() {
         return opinion;
+    }
+
+    /** Whether the opinion can change only with the observation, or with another agent's entry. */
+    boolean isSettled() {
+        return opinion != null && opinion.ready() && secondOpinion.isSettled();
+    }
+
+    boolean needsUpdate(long nanos) {
+        return !isSettled() || hasOldDetails(nanos);
+    }
+
+    private boolean hasOldDetails(long nanos) {
+        return nanos - healthNanos >= DETAILS_INTERVAL.toNanos();
     }
 
     void observe(
@@ -137,9 +151,9 @@ final class Watch {
 
     private HealthReport health(Observation local, long nanos) {
         if (opinion != null
-                && nanos - healthNanos < DETAILS_INTERVAL.toNanos()
+                && !hasOldDetails(nanos)
                 && opinion.summary().equals(local.summary())
-                && FleetHealth.sameStatuses(opinion.health(), local.health())) {
+                && Aggregate.changedComponents(opinion.health(), local.health()).isEmpty()) {
             return opinion.health();
         }
         healthNanos = nanos;

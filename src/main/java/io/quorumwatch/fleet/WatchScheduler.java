@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,6 +22,7 @@ final class WatchScheduler {
     private final CheckpointTransfer checkpoints;
     private final AgentClock clock;
     private Set<String> applied = Set.of();
+    private boolean outdated;
     private boolean busy;
 
     WatchScheduler(LocalMonitor monitor, CheckpointTransfer checkpoints, AgentClock clock) {
@@ -29,10 +31,16 @@ final class WatchScheduler {
         this.clock = clock;
     }
 
+    /** Takes a cluster's latest decision. */
+    void onUpdate(String cluster, @Nullable Watch watch) {
+        outdated |= watch == null ? applied.contains(cluster) : watch.pending() != null;
+    }
+
     void apply(Map<String, SharedCluster> clusters) {
-        if (busy) {
+        if (busy || !outdated) {
             return;
         }
+        outdated = false;
         Set<String> wanted = new HashSet<>();
         Map<Watch, ClusterMemory> starting = new HashMap<>();
         List<Future<Void>> prepared = new ArrayList<>();

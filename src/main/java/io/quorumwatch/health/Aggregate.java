@@ -34,7 +34,7 @@ public final class Aggregate {
     }
 
     /** The same, where {@code impaired} includes every component that is not ready, by name. */
-    static HealthReport of(
+    public static HealthReport of(
             SortedMap<String, ComponentHealth> components,
             Collection<ComponentHealth> impaired,
             Instant generatedAt,

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,18 @@ public final class ClusterSnapshots {
     private volatile VerdictTable agent = VerdictTable.EMPTY;
     private volatile Heartbeats heartbeats = Heartbeats.NONE;
     private volatile boolean declared;
+    private Consumer<String> onChange = name -> {};
+    private Consumer<String> onFigures = name -> {};
+
+    /**
+     * Each listener gets the name of a cluster whose snapshot was replaced, on the writer's thread. Call before the first write.
+     *
+     * @param figures gets it instead of {@code change} if the cluster is steady and no verdict has changed
+     */
+    public void listen(Consumer<String> change, Consumer<String> figures) {
+        onChange = change;
+        onFigures = figures;
+    }
 
     /** A read-only, live view of all clusters by name. */
     public SortedMap<String, ClusterSnapshot> all() {
@@ -59,6 +72,7 @@ public final class ClusterSnapshots {
         snapshots.keySet().retainAll(next.keySet());
         rounds.keySet().retainAll(next.keySet());
         declared = true;
+        next.keySet().forEach(onChange);
     }
 
     /** Keeps exactly these clusters. What is known of those that stay is kept. */
@@ -91,6 +105,7 @@ public final class ClusterSnapshots {
 
     public void accept(ClusterState state, Instant now) {
         snapshots.computeIfPresent(state.plan().watched(), (name, known) -> known.with(state, now));
+        (state.isSteady(now) ? onFigures : onChange).accept(state.plan().watched());
     }
 
     /** Applies the update to its cluster's table. Returns null if the cluster is not watched. */
@@ -99,6 +114,7 @@ public final class ClusterSnapshots {
         if (known != null) {
             TableChange change = TableChange.applying(update, known.table());
             snapshots.put(update.watched(), known.with(change.after(), roundsAfter(update, known), now));
+            (known.state().isSteady(now) && change.transitions().isEmpty() ? onFigures : onChange).accept(update.watched());
             return change;
         }
         if (!update.watched().equals(ClusterConfig.AGENT)) {

@@ -82,6 +82,8 @@ final class FleetAssembly {
         observer = new ClusterObserver(outputs, outputs.localHealth(), sources.checkpoints());
         coordinator =
                 new FleetCoordinator(transport, replicas, Version.TEXT, new Monitor(), sources.checkpoints(), clock);
+        outputs.clusterSnapshots().listen(coordinator::onLocalChange, coordinator::onLocalFigures);
+        outputs.localIncidents().listen(coordinator::onLocalChange);
         outputs.health()
                 .useOverlay(new FleetHealth(
                         coordinator, () -> outputs.board().picture().open(), observer.localHealth(), clock));

@@ -77,6 +77,21 @@ class FleetStateTest {
     }
 
     @Test
+    void aQuietClusterIsObservedOnlyToRefreshItsFigures() {
+        owner.observations = 0;
+        fleet.run(60);
+        assertThat(owner.observations).isEqualTo(2);
+    }
+
+    @Test
+    void aLongIncidentCostsNoMoreThanAQuietCluster() {
+        fleet.faults.add(ModelWatcher.OUTAGE);
+        fleet.run(10);
+        aQuietClusterIsObservedOnlyToRefreshItsFigures();
+        assertThat(fleet.notifications()).containsExactly(OPENED);
+    }
+
+    @Test
     void unreadableMessagesAreReportedAndIgnored() {
         FleetTransport sender = fleet.network.join("d");
         sender.publish(Replicator.STATE, Buffer.buffer(new byte[] {2}));

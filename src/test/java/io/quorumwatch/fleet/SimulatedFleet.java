@@ -1,5 +1,8 @@
 package io.quorumwatch.fleet;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
@@ -99,7 +102,11 @@ final class SimulatedFleet {
         final CheckpointExchange checkpoints = new CheckpointExchange();
         boolean reachesReceiver = true;
         boolean checkpointed;
+        int observations;
         private boolean frozen;
+        private final ObservedChanges changes = new ObservedChanges();
+        private final HealthSnapshot local = new HealthSnapshot(time.wall());
+        private final FleetHealth overlay;
         private final Map<String, ModelWatcher> watchers = new HashMap<>();
         private final Deque<Incident> outbox = new ArrayDeque<>();
         private List<Verdict> persisted = List.of();
@@ -108,6 +115,7 @@ final class SimulatedFleet {
             this.name = name;
             transport = network.join(name);
             coordinator = new FleetCoordinator(transport, replicas, "test", this, checkpoints, this);
+            overlay = new FleetHealth(coordinator, List::of, local, this);
             watchers.put(
                     KV,
                     new ModelWatcher(
@@ -147,8 +155,16 @@ final class SimulatedFleet {
 
         /** The health that this agent derives from the other agents alone. */
         HealthReport health() {
-            HealthSnapshot local = new HealthSnapshot(wall());
-            return new FleetHealth(coordinator, List::of, local, this).apply(local.report());
+            return overlay.apply(new HealthSnapshot(wall()).report());
+        }
+
+        /** The report that is revised at every tick must equal one that is derived from nothing. */
+        private void checkHealth() {
+            HealthSnapshot empty = new HealthSnapshot(wall());
+            HealthReport expected = new FleetHealth(coordinator, List::of, empty, this).apply(empty.report());
+            HealthReport revised = health();
+            assertThat(Aggregate.changedComponents(expected, revised)).isEmpty();
+            assertThat(revised.causes()).isEqualTo(expected.causes());
         }
 
         private Long waitingSinceNanos;
@@ -156,7 +172,9 @@ final class SimulatedFleet {
 
         private void tick() {
             deliver();
+            watchers.keySet().forEach(cluster -> changes.report(coordinator, cluster, scrape(cluster)));
             coordinator.tick();
+            checkHealth();
         }
 
         private void deliver() {
@@ -187,6 +205,11 @@ final class SimulatedFleet {
 
         @Override
         public @Nullable Observation observe(String cluster) {
+            observations++;
+            return scrape(cluster);
+        }
+
+        private @Nullable Observation scrape(String cluster) {
             Set<String> visible = new HashSet<>(faults);
             visible.addAll(ownFaults);
             ModelWatcher watcher = watchers.get(cluster);

@@ -9,6 +9,7 @@ import io.quorumwatch.fleet.FleetCoordinator;
 import io.quorumwatch.fleet.LocalMonitor;
 import io.quorumwatch.fleet.ManualCoordinator;
 import io.quorumwatch.fleet.Observation;
+import io.quorumwatch.fleet.ObservedChanges;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -46,6 +47,7 @@ final class ScrapingAgent implements LocalMonitor {
     private final @Nullable InMemoryFleet network;
     private final int replicas;
     private final Random random;
+    private final ObservedChanges changes = new ObservedChanges();
 
     private @Nullable ModelEvaluation evaluation;
     private @Nullable ManualCoordinator fleet;
@@ -141,7 +143,10 @@ final class ScrapingAgent implements LocalMonitor {
 
     private void tick() {
         detectPause();
-        Optional.ofNullable(fleet).ifPresent(ManualCoordinator::tick);
+        if (fleet != null) {
+            changes.report(fleet.coordinator(), plan.watched(), observe(plan.watched()));
+            fleet.tick();
+        }
         after(TICK_MILLIS, this::tick);
     }
 
