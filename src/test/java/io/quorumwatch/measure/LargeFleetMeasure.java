@@ -25,7 +25,7 @@ final class LargeFleetMeasure implements Measure {
     }
 
     /** What one program used during a window. */
-    private record Cost(double millisPerScrape, double megabytes) {
+    record Cost(double millisPerScrape, double megabytes) {
 
         Row row(String program, String method) {
             return Row.forComparison(
@@ -112,6 +112,15 @@ final class LargeFleetMeasure implements Measure {
             awaitUp(prometheus, targets.size() - stopped);
             return new Costs(
                     healthy, measure(prometheus, "%s, %d members down".formatted(name, stopped), window, rows));
+        }
+    }
+
+    /** Prometheus without rules, while all members are healthy. */
+    static Cost measurePrometheus(ManyTargets targets, Duration window, List<Row> rows) {
+        try (PrometheusServer prometheus = startPrometheus(targets, List.of())) {
+            awaitUp(prometheus, targets.size());
+            Passage.of(INTERVAL.multipliedBy(2));
+            return measure(prometheus, "Prometheus without rules", window, rows);
         }
     }
 

@@ -12,6 +12,8 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -35,13 +37,22 @@ final class MeasuredAgent implements AutoCloseable {
 
     /** Starts the agent and waits until it monitors every cluster. */
     MeasuredAgent(String configuration) {
-        process = AgentProcess.command(
-                files.path(),
-                System.getenv().getOrDefault("QUORUMWATCH_JAVA_OPTIONS", ""),
-                List.of(
-                        "run",
-                        "--config",
-                        files.write("quorumwatch.yaml", configuration).toString()));
+        this(configuration, null);
+    }
+
+    /** The same with the launcher of another installation, unless that is null. */
+    MeasuredAgent(String configuration, @Nullable Path launcher) {
+        String file = files.write("quorumwatch.yaml", configuration).toString();
+        process = launcher == null
+                ? AgentProcess.command(
+                        files.path(),
+                        System.getenv().getOrDefault("QUORUMWATCH_JAVA_OPTIONS", ""),
+                        List.of("run", "--config", file))
+                : ChildProcess.start(
+                        "baseline",
+                        files.path(),
+                        Map.of("JAVA_HOME", System.getProperty("java.home")),
+                        List.of(launcher.toAbsolutePath().toString(), "run", "--config", file));
         try {
             String started = awaitLine("agent_started", line -> line.contains("agent_started"));
             http = new HttpProbe(URI.create("http://" + new JsonObject(started).getString("listen")), TIMEOUT);
@@ -72,9 +83,13 @@ final class MeasuredAgent implements AutoCloseable {
     }
 
     /** Waits until it is ready, and returns the time since its launch. */
-    Row measureStart(int members, Duration target) {
+    Duration timeToReady() {
         awaitReady();
-        Duration start = Duration.ofNanos(System.nanoTime() - launchedNanos);
+        return Duration.ofNanos(System.nanoTime() - launchedNanos);
+    }
+
+    Row measureStart(int members, Duration target) {
+        Duration start = timeToReady();
         return Row.withGoal(
                 "Launch until all %d members are ready".formatted(members),
                 "%d s, %d incidents".formatted(start.toSeconds(), incidentsOpened()),
@@ -147,6 +162,21 @@ final class MeasuredAgent implements AutoCloseable {
                     .join();
         } catch (IOException e) {
             System.err.println("No heap histogram: " + e.getMessage());
+        }
+    }
+
+    /** The total of a {@linkplain #saveHeapHistogram histogram}; NaN without a JDK. */
+    double liveMegabytes() {
+        Path histogram = files.write("heap.txt", "");
+        saveHeapHistogram(histogram);
+        try {
+            return Files.readAllLines(histogram).stream()
+                    .filter(line -> line.startsWith("Total"))
+                    .mapToDouble(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)) / 1e6)
+                    .findFirst()
+                    .orElse(Double.NaN);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -18,6 +18,8 @@ final class Measurements {
             new PrometheusMeasure("prometheus", clusters -> ManyTargets.start(clusters, 0), 0.25, 0.33),
             new PrometheusMeasure("prometheus-small", ManyTargets::startSmall, 0.7, 0.96),
             new LargeFleetMeasure(),
+            new CostMeasure(),
+            new CostMeasure.ThreeMembers(),
             new ScaleMeasure(),
             new ScaleMeasure.Brief(),
             new DiscoveryMeasure(),
