@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A fleet agent no longer rebuilds a quiet cluster, and must still share each kind of change at its next tick. */
+/** A fleet agent rarely rebuilds a quiet cluster, and must still share each kind of change at its next tick. */
 class QuietFleetVertxTest {
 
     private static final Duration TICK = Duration.ofMillis(300);

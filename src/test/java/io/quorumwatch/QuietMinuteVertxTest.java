@@ -88,19 +88,19 @@ class QuietMinuteVertxTest {
     }
 
     private static Runnable copiesOfTheReport(VirtualAgent deployed) {
-            AtomicReference<HealthReport> last = new AtomicReference<>(deployed.agent.health());
-            return () -> {
-                HealthReport report = deployed.agent.health();
-                List<String> replaced =
-                        ChunkedMap.replacedKeys(last.getAndSet(report).components(), report.components());
-                if (replaced == null) {
-                    deployed.count("copies of the report");
-                } else {
-                    replaced.stream()
-                            .filter(name -> name.startsWith("kv/"))
-                            .forEach(name -> deployed.count("replaced components"));
-                }
-            };
+        AtomicReference<HealthReport> last = new AtomicReference<>(deployed.agent.health());
+        return () -> {
+            HealthReport report = deployed.agent.health();
+            List<String> replaced =
+                    ChunkedMap.replacedKeys(last.getAndSet(report).components(), report.components());
+            if (replaced == null) {
+                deployed.count("copies of the report");
+            } else {
+                replaced.stream()
+                        .filter(name -> name.startsWith("kv/"))
+                        .forEach(name -> deployed.count("replaced components"));
+            }
+        };
     }
 
     /** Returns an observer that counts how often the value is another object. */

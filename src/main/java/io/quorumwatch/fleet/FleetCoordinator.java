@@ -73,7 +73,12 @@ public final class FleetCoordinator extends VerticleBase {
         replicator = new Replicator(transport, clock, name -> cluster(name).markChanged());
         checkpoints = new CheckpointTransfer(transport, exchange, clock);
         scheduler = new WatchScheduler(monitor, checkpoints, clock);
-        snapshot = new FleetSnapshot(FleetView.initial(transport.self(), replicas), Collections.emptySortedMap(), List.of(), clock.nanos(), false);
+        snapshot = new FleetSnapshot(
+                FleetView.initial(transport.self(), replicas),
+                Collections.emptySortedMap(),
+                List.of(),
+                clock.nanos(),
+                false);
     }
 
     /** Call once before deployment, when the agent watches all configured clusters and has restored the journal. */
@@ -270,7 +275,7 @@ public final class FleetCoordinator extends VerticleBase {
         return new FleetSnapshot(
                 view,
                 statuses.snapshot().view(status -> status),
-List.copyOf(disputed.values()),
+                List.copyOf(disputed.values()),
                 nanos,
                 !join.joining() && !snapshot.view().joining());
     }
@@ -286,7 +291,9 @@ List.copyOf(disputed.values()),
 
     private SharedCluster cluster(String name) {
         return clusters.computeIfAbsent(
-                name, key -> new SharedCluster(key, transport.self(), replicas, monitor, this::isContinued, () -> toVisit.add(key), clock));
+                name,
+                key -> new SharedCluster(
+                        key, transport.self(), replicas, monitor, this::isContinued, () -> toVisit.add(key), clock));
     }
 
     private boolean isContinued(String incidentId) {

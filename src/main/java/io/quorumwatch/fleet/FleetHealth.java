@@ -11,22 +11,21 @@ import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.HealthOverlay;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.HealthState;
+import io.quorumwatch.internal.ChunkedMap;
 import io.quorumwatch.time.AgentClock;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import io.quorumwatch.internal.ChunkedMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ public final class FleetHealth implements HealthOverlay {
     private final HealthSnapshot local;
     private final AgentClock clock;
     private final SharedMap<Line> lines = new SharedMap<>();
-    private final SortedSet<String> impaired = new TreeSet<>();
+    private final Set<String> impaired = new TreeSet<>();
     private SortedMap<String, ClusterStatus> clusters = Collections.emptySortedMap();
     private Set<String> heard = Set.of();
     private HealthReport previous;
@@ -53,7 +52,10 @@ public final class FleetHealth implements HealthOverlay {
      * @param health null for one of the agent's own report
      * @param agent the agent whose heartbeats confirm it; null for one that the fleet itself derives
      */
-    private record Line(String name, @Nullable ComponentHealth health, @Nullable String agent) {
+    private record Line(
+            String name,
+            @Nullable ComponentHealth health,
+            @Nullable String agent) {
         ComponentHealth stored(HealthReport own) {
             return health == null ? Objects.requireNonNull(own.components().get(name)) : health;
         }
@@ -64,7 +66,13 @@ public final class FleetHealth implements HealthOverlay {
             }
             Instant judgedAt = agent == null ? own.generatedAt() : Objects.requireNonNull(heardAt.get(agent));
             return new ComponentHealth(
-                    name, health.status(), health.reason(), health.since(), judgedAt, health.critical(), health.details());
+                    name,
+                    health.status(),
+                    health.reason(),
+                    health.since(),
+                    judgedAt,
+                    health.critical(),
+                    health.details());
         }
     }
 
@@ -113,7 +121,13 @@ public final class FleetHealth implements HealthOverlay {
                             .map(HealthState::summaryOf)
                             .toList());
         }
-        HealthReport merged = fleet.clusters().isEmpty() ? own : Aggregate.of(components, impaired.stream().map(components::get).toList(), now, details);
+        HealthReport merged = fleet.clusters().isEmpty()
+                ? own
+                : Aggregate.of(
+                        components,
+                        impaired.stream().map(name -> components.get(name)).toList(),
+                        now,
+                        details);
         if (!Aggregate.changedComponents(previous, merged).isEmpty()) {
             edition++;
         }
@@ -171,7 +185,8 @@ public final class FleetHealth implements HealthOverlay {
 
     private void replace(String cluster, List<Line> next, HealthReport own) {
         // '0' is the character after '/'.
-        Set<String> gone = new HashSet<>(lines.entries().subMap(cluster + "/", cluster + "0").keySet());
+        Set<String> gone = new HashSet<>(
+                lines.entries().subMap(cluster + "/", cluster + "0").keySet());
         gone.forEach(impaired::remove);
         for (Line line : next) {
             gone.remove(line.name());

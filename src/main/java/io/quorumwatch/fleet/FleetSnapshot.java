@@ -18,7 +18,12 @@ import java.util.stream.Stream;
  * @param nanos when it was made, by the monotonic clock
  * @param mayNotify whether local subscribers have had time to receive the current incidents
  */
-record FleetSnapshot(FleetView view, SortedMap<String, ClusterStatus> clusters, List<ClusterStatus> disputed, long nanos, boolean mayNotify) {
+record FleetSnapshot(
+        FleetView view,
+        SortedMap<String, ClusterStatus> clusters,
+        List<ClusterStatus> disputed,
+        long nanos,
+        boolean mayNotify) {
 
     static List<FleetView.Agent> agents(
             Map<String, AgentStatus> live,

@@ -56,7 +56,8 @@ final class SharedCluster {
             int replicas,
             LocalMonitor monitor,
             Predicate<String> isContinued,
-            Runnable onChange, AgentClock clock) {
+            Runnable onChange,
+            AgentClock clock) {
         this.isContinued = isContinued;
         this.onChange = onChange;
         this.name = name;

@@ -114,7 +114,8 @@ public final class ClusterSnapshots {
         if (known != null) {
             TableChange change = TableChange.applying(update, known.table());
             snapshots.put(update.watched(), known.with(change.after(), roundsAfter(update, known), now));
-            (known.state().isSteady(now) && change.transitions().isEmpty() ? onFigures : onChange).accept(update.watched());
+            (known.state().isSteady(now) && change.transitions().isEmpty() ? onFigures : onChange)
+                    .accept(update.watched());
             return change;
         }
         if (!update.watched().equals(ClusterConfig.AGENT)) {

@@ -2,13 +2,13 @@ package io.quorumwatch.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
+import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.source.rpc.CheckpointExchange;

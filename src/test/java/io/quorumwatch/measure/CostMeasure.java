@@ -1,13 +1,13 @@
 package io.quorumwatch.measure;
 
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import io.quorumwatch.testing.process.EtcdCluster;
-import io.quorumwatch.testing.process.FreePorts;
 
 /**
  * What 6,000 healthy members at 10 s cost. The programs run in turn: the agent, the agent as a fleet of one, Prometheus without rules, and the
@@ -35,14 +35,26 @@ final class CostMeasure implements Measure {
             String configuration = targets.configuration(INTERVAL);
             Run single = run("Agent", new MeasuredAgent(configuration), targets, window, rows);
             Run fleet = run("Fleet of one", new MeasuredAgent(configuration + fleetOfOne()), targets, window, rows);
-            double prometheus = LargeFleetMeasure.measurePrometheus(targets, effort.pick(Duration.ofSeconds(30), INTERVAL), rows)
+            double prometheus = LargeFleetMeasure.measurePrometheus(
+                            targets, effort.pick(Duration.ofSeconds(30), INTERVAL), rows)
                     .millisPerScrape();
-            rows.add(ratio("CPU per scrape against Prometheus without rules", single.millisPerScrape(), prometheus, "ms", 1));
-            rows.add(ratio("CPU per scrape in a fleet against a single agent", fleet.millisPerScrape(), single.millisPerScrape(), "ms", 1.2));
+            rows.add(ratio(
+                    "CPU per scrape against Prometheus without rules", single.millisPerScrape(), prometheus, "ms", 1));
+            rows.add(ratio(
+                    "CPU per scrape in a fleet against a single agent",
+                    fleet.millisPerScrape(),
+                    single.millisPerScrape(),
+                    "ms",
+                    1.2));
             if (baseline() != null) {
                 Run old = run("Baseline", new MeasuredAgent(configuration, baseline()), targets, window, rows);
                 rows.add(ratio("Resident memory against the baseline", single.megabytes(), old.megabytes(), "MB", 0.6));
-                rows.add(ratio("Launch until ready against the baseline", single.startSeconds(), old.startSeconds(), "s", 0.5));
+                rows.add(ratio(
+                        "Launch until ready against the baseline",
+                        single.startSeconds(),
+                        old.startSeconds(),
+                        "s",
+                        0.5));
             }
         }
         return rows;
@@ -72,7 +84,12 @@ final class CostMeasure implements Measure {
                     "all up, no incident",
                     result.membersUp() == targets.size() && incidents == 0,
                     "%d members up, %d incidents; %d scrapes in %d s; load average %.1f"
-                            .formatted(result.membersUp(), incidents, result.scrapes(), window.toSeconds(), result.usage().load())));
+                            .formatted(
+                                    result.membersUp(),
+                                    incidents,
+                                    result.scrapes(),
+                                    window.toSeconds(),
+                                    result.usage().load())));
             return run;
         }
     }
@@ -101,14 +118,25 @@ final class CostMeasure implements Measure {
                 CompletableFuture<ResourceUsage> theirs = CompletableFuture.supplyAsync(() -> usage(old, window));
                 ResourceUsage ours = usage(agent, window);
                 return List.of(
-                        ratio("CPU for three members against the baseline", ours.cpuSeconds(), theirs.join().cpuSeconds(), "s", 1),
-                        ratio("Resident memory for three members against the baseline", ours.peakMegabytes(), theirs.join().peakMegabytes(), "MB", 1));
+                        ratio(
+                                "CPU for three members against the baseline",
+                                ours.cpuSeconds(),
+                                theirs.join().cpuSeconds(),
+                                "s",
+                                1),
+                        ratio(
+                                "Resident memory for three members against the baseline",
+                                ours.peakMegabytes(),
+                                theirs.join().peakMegabytes(),
+                                "MB",
+                                1));
             }
         }
 
         private static ResourceUsage usage(MeasuredAgent agent, Duration window) {
             agent.awaitReady();
-            return agent.measure(window, window, PrometheusMeasure.EXPORT_INTERVAL).usage();
+            return agent.measure(window, window, PrometheusMeasure.EXPORT_INTERVAL)
+                    .usage();
         }
     }
 }
