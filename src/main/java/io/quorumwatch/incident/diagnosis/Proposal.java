@@ -29,7 +29,7 @@ public final class Proposal {
     private static final int STARTS_OF_A_LOOP = 3;
 
     /** {@code crash-loop} fires long after the last start, but explains nothing else once that is this long ago. */
-    public static final Duration LOOP_PAUSE = Duration.ofMinutes(1);
+    private static final Duration LOOP_PAUSE = Duration.ofMinutes(1);
 
     private final CauseGraph graph;
     private final List<Hypothesis> hypotheses;
@@ -98,12 +98,16 @@ public final class Proposal {
         candidates.merge(candidate.id(), candidate, Proposal::stronger);
     }
 
+    /** Whether a crash loop with these restarts goes on. It does if their times are unknown. */
+    public static boolean loopLasts(List<Instant> starts, Instant now) {
+        return starts.isEmpty() || now.isBefore(starts.get(starts.size() - 1).plus(LOOP_PAUSE));
+    }
+
     private void addAsOwnCause(Verdict own) {
         String condition = own.condition();
         List<Instant> starts = Condition.CRASH_LOOP.isOf(own) ? own.timesUntil(own.at()) : List.of();
         boolean proven = !graph.isSymptom(condition) && (starts.isEmpty() || starts.size() >= STARTS_OF_A_LOOP);
-        boolean lasts =
-                starts.isEmpty() || now.isBefore(starts.get(starts.size() - 1).plus(LOOP_PAUSE));
+        boolean lasts = loopLasts(starts, now);
         candidates.computeIfAbsent(
                 new CauseId(condition, own.subject()),
                 id -> new Candidate(

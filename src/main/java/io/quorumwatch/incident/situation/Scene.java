@@ -6,6 +6,7 @@ import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -166,8 +167,7 @@ public record Scene(
     Stream<Candidate> crashLoops() {
         return found(Condition.CRASH_LOOP.key())
                 .filter(each -> each.basis() == Basis.PROOF
-                        || ((each.isProven() || !isDown())
-                                && starts(each).stream().anyMatch(now.minus(Proposal.LOOP_PAUSE)::isBefore)));
+                        || ((each.isProven() || !isDown()) && Proposal.loopLasts(starts(each), now)));
     }
 
     /** The restarts that {@code crash-loop} counts for the finding's member, oldest first. */
@@ -262,9 +262,18 @@ public record Scene(
                 && file.state().serving(member, now).serves();
     }
 
+    /** No row accounts for what is wrong. A member that does not serve, or has just dropped out, is still the place to start. */
     Stream<Candidate> anything() {
-        String remedy = file.state().service(now).serves() ? "unknown.recovering" : Condition.CLUSTER_NOT_READY.key();
-        return Stream.of(Candidate.observed(new CauseId(Cause.UNKNOWN, null), Basis.NONE, Step.of(remedy), firing));
+        boolean serves = file.state().service(now).serves();
+        List<Verdict> clues = serves
+                ? firing.stream().filter(Condition.MEMBER_NOT_SERVING::isOf).toList()
+                : file.verdicts().pending().stream()
+                        .filter(verdict -> file.member(verdict.subject()) != null)
+                        .toList();
+        Step step = clues.isEmpty() || (serves && clues.size() > 1)
+                ? Step.of(serves ? "unknown.recovering" : Condition.CLUSTER_NOT_READY.key())
+                : UnknownCause.firstStep(file, clues, now);
+        return Stream.of(Candidate.observed(new CauseId(Cause.UNKNOWN, null), Basis.NONE, step, firing));
     }
 
     boolean isDown() {
@@ -287,11 +296,21 @@ public record Scene(
         return member == null || member.inCommittee();
     }
 
-    /** A member without a vote can do that only through a condition that it explains. */
+    /** A member that service does not need can do that only through a condition that it explains. */
     boolean canStopService(Candidate finding) {
         CauseGraph graph = new CauseGraph(file);
-        return (votes(finding) && graph.canStopService(finding.id().cause()))
+        return (isNeeded(finding) && graph.canStopService(finding.id().cause()))
                 || finding.explained().stream().anyMatch(graph::stopsService);
+    }
+
+    /** Where no voter is watched, any member counts. */
+    private boolean isNeeded(Candidate finding) {
+        MemberCase member = file.member(finding.id().subject());
+        ServiceNeeds needs = file.plan().serviceNeeds();
+        return member == null
+                || member.inCommittee()
+                || file.committee().isEmpty()
+                || (needs.everyMember() && needs.roles().contains(member.role()));
     }
 
     boolean precedesStoppedMember(Candidate finding) {
