@@ -214,7 +214,7 @@ class ArchitectureTest {
                 .haveNameMatching(".*\\.(Procedures|Proposal|SituationStatements|RoutineWork)")
                 .should()
                 .dependOnClassesThat()
-                .haveNameMatching(".*\\.(RankedCause|CauseTracker|TrackedCause|Review|CauseReport)(\\$.*)?")
+                .haveNameMatching(".*\\.(RankedCause|CauseRanking|EarlierCauses|CauseReport)(\\$.*)?")
                 .orShould()
                 .callMethodWhere(target(nameMatching("causes|firstCause|causeOf"))
                         .and(target(owner(nameMatching(".*\\.Incident")))))

@@ -7,11 +7,11 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.incident.diagnosis.CauseTracker;
+import io.quorumwatch.incident.diagnosis.CauseRanking;
 import java.time.Instant;
 
 /** One fault often shows as several conditions in turn. This finds out whether the next one is about to fire. */
-record ImminentConditions(CaseFile file, CauseTracker causeTracker) {
+record ImminentConditions(CaseFile file, CauseRanking causes) {
 
     /** Whether the incident's cause is expected to fire another condition soon. */
     boolean expected(Incident incident, Instant now) {
@@ -19,14 +19,14 @@ record ImminentConditions(CaseFile file, CauseTracker causeTracker) {
                 || file.verdicts().pending().stream()
                         .anyMatch(verdict -> verdict.severity() != Severity.INFO
                                 && file.plan().firesBy(verdict, now.plus(Timing.SOON))
-                                && causeTracker.expects(verdict.condition()));
+                                && causes.expects(verdict.condition()));
     }
 
     /** A round stall has no pending period, so it is imminent if no round was finalized since the fault began. */
     private boolean awaitsRound(Incident incident, Instant now) {
         Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
         RoundFigures rounds = stall == null ? null : RoundFigures.of(stall.evidence());
-        boolean mayStall = causeTracker.mayStallRounds();
+        boolean mayStall = causes.mayStallRounds();
         if (rounds == null || !mayStall) {
             return false;
         }

@@ -13,8 +13,8 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.health.restart.DcsHealth;
 import io.quorumwatch.health.restart.RestartApprovals;
 import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.CauseRanking;
 import io.quorumwatch.incident.diagnosis.CauseReport;
-import io.quorumwatch.incident.diagnosis.CauseTracker;
 import io.quorumwatch.incident.diagnosis.Diagnoses;
 import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.incident.diagnosis.Proposal;
@@ -43,7 +43,7 @@ public final class IncidentAdvisor {
 
     private final CaseFile file;
     private final ErrorBarrier barrier;
-    private final CauseTracker causes;
+    private final CauseRanking causes;
     private List<Situation> earlier = List.of();
     private Set<Object> choices = Set.of();
     private @Nullable Advice restored;
@@ -52,7 +52,7 @@ public final class IncidentAdvisor {
     public IncidentAdvisor(CaseFile file, ErrorBarrier barrier) {
         this.file = file;
         this.barrier = barrier;
-        causes = new CauseTracker(file);
+        causes = new CauseRanking(file);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class IncidentAdvisor {
      * destructive, all are withheld, because their preconditions have not been observed again.
      */
     public Advice resume(Incident incident, Instant now) {
-        causes.resume(incident, now);
+        causes.earlier().restore(incident, now);
         earlier = Situation.of(incident);
         boolean withheld = incident.situations().stream().anyMatch(Situation::disruptive)
                 || incident.causes().stream()
@@ -104,7 +104,7 @@ public final class IncidentAdvisor {
                 .toList();
         Map<String, String> fenced = fence();
         List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, dcs, now, barrier);
-        hypotheses.removeIf(causes::contradictsJournal);
+        hypotheses.removeIf(causes.earlier()::contradicts);
         hypotheses.removeIf(each -> each.cause().equals(Cause.MEMBER_STOPPED) && fenced.containsKey(each.subject()));
         Proposal proposal = new Proposal(file, hypotheses, firing, now);
 
@@ -114,9 +114,12 @@ public final class IncidentAdvisor {
         RestartApprovals approvals =
                 new RestartApprovals(file.state(), file.verdicts()::all, matches.situations(), dcs, now);
         earlier = matches.withSteps(approvals);
-        CauseReport report =
-                CauseReport.ofOpen(file, procedures, approvals, Situation.leading(earlier, published), now);
-        List<RankedCause> ranked = causes.causes(proposal, active, notReady, report, now);
+        Verdict outage = active.stream()
+                .filter(verdict -> Condition.CLUSTER_NOT_READY.isOf(verdict) && !notReady.isEmpty())
+                .findFirst()
+                .orElse(null);
+        CauseReport report = CauseReport.ofOpen(file, procedures, approvals, Situation.leading(earlier, published));
+        List<RankedCause> ranked = report.of(causes.rank(proposal, matches.findings(), outage, notReady, now));
 
         Set<Object> chosen = new HashSet<>(procedures.templates());
         Stream.concat(
@@ -141,7 +144,7 @@ public final class IncidentAdvisor {
                                 && (!member.look().isUnusable() || member.look().mayBeAStandIn()))
                         .forEach(member -> {
                             member.markFenced();
-                            causes.forget(Cause.MEMBER_STOPPED, member.name());
+                            causes.earlier().forget(Cause.MEMBER_STOPPED, member.name());
                             fenced.put(member.name(), situation.cause());
                         });
             }
@@ -149,7 +152,12 @@ public final class IncidentAdvisor {
         return fenced;
     }
 
-    public CauseTracker causes() {
+    /** The causes of the incident once it is resolved. */
+    public List<RankedCause> conclude(Instant now) {
+        return CauseReport.ofResolved(file, now).of(causes.conclude(now));
+    }
+
+    public CauseRanking causes() {
         return causes;
     }
 }

@@ -229,7 +229,6 @@ public final class IncidentLifecycle {
                         && (evidenceChanged
                                 || isUrgent()
                                 || !fresh
-                                || advisor.causes().isConfirming()
                                 || conditions.awaitsRecovery()
                                 || file.verdicts().anyHandedOver()));
     }
@@ -301,8 +300,7 @@ public final class IncidentLifecycle {
                 now);
         if (action == Action.RESOLVE && before != null) {
             withheld = true;
-            List<RankedCause> concluded =
-                    barrier.call(CAUSE_FINDING, () -> advisor.causes().conclude(now), this::undiagnosed);
+            List<RankedCause> concluded = barrier.call(CAUSE_FINDING, () -> advisor.conclude(now), this::undiagnosed);
             return resolve(before, StandingChores.ofFault(concluded), Resolution.RECOVERED, now);
         }
         if (action == Action.RESET_HISTORY) {
@@ -317,7 +315,7 @@ public final class IncidentLifecycle {
             if (readiness.ready() && !expectsConditions(before, now)) {
                 timer.update(file.state(), List.of(), now);
                 List<RankedCause> concluded =
-                        barrier.call(CAUSE_FINDING, () -> advisor.causes().conclude(now), this::undiagnosed);
+                        barrier.call(CAUSE_FINDING, () -> advisor.conclude(now), this::undiagnosed);
                 return resolve(before, concluded, Resolution.RECOVERED, now);
             }
             severity = before.severity();

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.incident.diagnosis.CauseTracker;
+import io.quorumwatch.incident.diagnosis.EarlierCauses;
 import io.quorumwatch.simulate.Fault;
 import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
@@ -73,7 +73,7 @@ class PresentEvidenceTest {
         }
         watch.watchFor(Duration.ofSeconds(10));
         watch.inject(Fault.NO_PARTICIPANTS);
-        watch.watchFor(Duration.ofSeconds(12).plus(CauseTracker.CONFIRMATION));
+        watch.watchFor(Duration.ofSeconds(12).plus(EarlierCauses.CONFIRMATION));
 
         assertThat(newest(watch).firstCause().cause()).isEqualTo("clients-absent");
         assertThat(newest(watch).causes().stream().skip(1)).allMatch(RankedCause::recovered);

@@ -1,7 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Likelihood;
-import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -25,8 +24,6 @@ public record Candidate(
         Hypothesis.Reach reach) {
 
     public record CauseId(String cause, @Nullable String subject) {
-
-        static final CauseId UNKNOWN = new CauseId(Cause.UNKNOWN, null);
 
         /** Whether the cause is one fault of the cluster, whichever members it currently points to. */
         static boolean isClusterWide(String cause) {
@@ -68,11 +65,7 @@ public record Candidate(
 
         /** Whether it only fills in until a better explanation is found. */
         boolean isProvisional() {
-            return isWeakerThan(INFERENCE);
-        }
-
-        boolean isWeakerThan(Basis other) {
-            return compareTo(other) > 0;
+            return compareTo(INFERENCE) > 0;
         }
     }
 
@@ -88,17 +81,6 @@ public record Candidate(
 
     public boolean isProven() {
         return basis.isProven();
-    }
-
-    /** Whether the evidence shows a lasting fault now, and not only one that was there or an event such as a restart. */
-    boolean isPresent() {
-        return phase == Phase.PRESENT && reach.happenedAt() == null;
-    }
-
-    /** Whether the fault has ended, or comes and goes and is absent at this moment. */
-    public boolean isDormant() {
-        return phase == Phase.ENDED
-                || (reach.overAt() != null && phase != Phase.UNCONFIRMED && !is(Cause.PLANNED_WORK));
     }
 
     /** Whether it only restates a firing condition, so that its step follows from an observation. */
@@ -121,25 +103,8 @@ public record Candidate(
                 || restatesCondition();
     }
 
-    /** An operator stops and restarts members to repair other faults. */
-    boolean mayBeRepair() {
-        return is(Cause.MEMBER_STOPPED) || is(Cause.MEMBER_RESTARTED);
-    }
-
-    boolean explains(Topic topic) {
-        return explained.stream().anyMatch(verdict -> verdict.topic().equals(topic));
-    }
-
-    long conditionCount() {
-        return explained.stream().map(Verdict::condition).distinct().count();
-    }
-
-    Candidate ended() {
-        return new Candidate(id, Phase.ENDED, basis, likelihood, evidence, step, explained, reach);
-    }
-
-    Candidate on(Basis other) {
-        return new Candidate(id, phase, other, likelihood, evidence, step, explained, reach);
+    Candidate in(Phase other, Evidence facts, List<Verdict> conditions) {
+        return new Candidate(id, other, basis, likelihood, facts, step, conditions, reach);
     }
 
     /** Adds the evidence and conditions of another candidate. */

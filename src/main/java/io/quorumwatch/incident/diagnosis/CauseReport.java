@@ -3,24 +3,21 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.health.restart.RestartApprovals;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
-import io.quorumwatch.incident.diagnosis.Review.Entry;
-import io.quorumwatch.incident.diagnosis.Review.Role;
+import io.quorumwatch.incident.diagnosis.CauseRanking.Entry;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-/** Turns the entries of one review into ranked causes, each with a procedure that fits the present. */
+/** Turns the entries of a ranking into ranked causes, each with a procedure that fits the present. */
 public final class CauseReport {
 
     /** Entries with the same key are reported as one cause with several subjects. */
@@ -28,21 +25,19 @@ public final class CauseReport {
             String cause, String headline, Likelihood likelihood, boolean proven, Phase phase, boolean voter) {}
 
     private final CaseFile file;
-    private final Instant now;
 
     /** The procedure of a group, given whether that ranks first. */
     private final BiFunction<List<Entry>, Boolean, Procedure> steps;
 
-    private CauseReport(CaseFile file, Instant now, BiFunction<List<Entry>, Boolean, Procedure> steps) {
+    private CauseReport(CaseFile file, BiFunction<List<Entry>, Boolean, Procedure> steps) {
         this.file = file;
-        this.now = now;
         this.steps = steps;
     }
 
     /** The remedy of a cause that is no longer observed may do harm. If such a cause ranks first, it gets that of the leading situation. */
     public static CauseReport ofOpen(
-            CaseFile file, Procedures procedures, RestartApprovals approvals, Situation leading, Instant now) {
-        return new CauseReport(file, now, (group, first) -> {
+            CaseFile file, Procedures procedures, RestartApprovals approvals, Situation leading) {
+        return new CauseReport(file, (group, first) -> {
             Candidate cause = group.get(0).cause();
             if (cause.phase() == Phase.PRESENT) {
                 return procedures.write(
@@ -62,17 +57,16 @@ public final class CauseReport {
         });
     }
 
-    static CauseReport ofResolved(CaseFile file, Instant now) {
+    public static CauseReport ofResolved(CaseFile file, Instant now) {
         Procedures procedures = new Procedures(file, now);
         return new CauseReport(
                 file,
-                now,
                 (group, first) -> Procedure.of(("The incident is resolved. "
                                 + procedures.followUp(group.get(0).cause()))
                         .strip()));
     }
 
-    List<RankedCause> of(List<Entry> entries) {
+    public List<RankedCause> of(List<Entry> entries) {
         Map<GroupKey, List<Entry>> groups = entries.stream()
                 .collect(Collectors.groupingBy(
                         entry -> groupKey(entry.cause()), LinkedHashMap::new, Collectors.toList()));
@@ -96,7 +90,12 @@ public final class CauseReport {
                     evidence.against(),
                     evidence.unknown(),
                     next.text(),
-                    group.stream().flatMap(this::conditions).distinct().sorted().toList(),
+                    group.stream()
+                            .flatMap(entry -> entry.cause().explained().stream())
+                            .map(Verdict::condition)
+                            .distinct()
+                            .sorted()
+                            .toList(),
                     key.phase() == Phase.ENDED,
                     Headlines.of(file.plan().catalogue())
                             .render(
@@ -106,7 +105,7 @@ public final class CauseReport {
                                     group.get(0).cause().step().details(),
                                     key.phase()),
                     next.disruptive(),
-                    group.stream().allMatch(entry -> entry.role() == Role.ALTERNATIVE),
+                    group.stream().allMatch(Entry::alternative),
                     next.restarts(),
                     key.proven(),
                     next.first()));
@@ -123,14 +122,5 @@ public final class CauseReport {
                 candidate.isProven(),
                 candidate.phase(),
                 member == null || member.inCommittee());
-    }
-
-    /** The firing conditions that it explains, and those that it explained and that have cleared. */
-    private Stream<String> conditions(Entry entry) {
-        Set<String> conditions = new HashSet<>();
-        entry.tracked().topics().forEach(topic -> conditions.add(topic.condition()));
-        file.verdicts().firing(now).forEach(verdict -> conditions.remove(verdict.condition()));
-        entry.cause().explained().forEach(verdict -> conditions.add(verdict.condition()));
-        return conditions.stream();
     }
 }

@@ -53,7 +53,7 @@ final class ConditionDiagnosis implements Diagnosis {
     private static boolean hasLasted(CaseFile file, CauseSpec cause, Verdict symptom, Instant now) {
         return cause.likelihood() == Likelihood.VERY_LIKELY
                 && file.state().service(now).fails()
-                && !now.isBefore(symptom.since().plus(CauseTracker.CONFIRMATION));
+                && !now.isBefore(symptom.since().plus(EarlierCauses.CONFIRMATION));
     }
 
     private static List<Fact> logLines(CaseFile file, CauseSpec cause, Verdict symptom, Instant now) {

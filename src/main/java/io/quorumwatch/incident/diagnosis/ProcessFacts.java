@@ -25,11 +25,6 @@ public final class ProcessFacts {
         return member != null && member.look().isUnusable() && !member.look().mayBeAStandIn();
     }
 
-    static boolean keepsErring(@Nullable MemberCase member, Instant now) {
-        Instant since = member == null ? null : member.history().observed().failingSince();
-        return respondsWithError(member) && since != null && now.isAfter(since.plus(JOINS_WITHIN));
-    }
-
     /** Whether its scrapes get status 500, from itself or from a proxy such as etcd's grpc-proxy. */
     static boolean respondsWithServerError(MemberCase member) {
         RequestFailure failure = member.look().cause();

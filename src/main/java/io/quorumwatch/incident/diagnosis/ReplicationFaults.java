@@ -145,7 +145,7 @@ record ReplicationFaults(CaseFile file, Instant now) {
         Verdict latency = file.verdicts().of(Condition.FSYNC_SLOW, member.name());
         boolean lasted = latency != null
                 && StandingVerdicts.stands(latency)
-                && !now.isBefore(latency.since().plus(CauseTracker.CONFIRMATION));
+                && !now.isBefore(latency.since().plus(EarlierCauses.CONFIRMATION));
         return slow
                 ? of(Cause.DISK_SLOW, member, "the log writes of " + member.name() + " are slow", false, Reach.ALL)
                         .provenIf(lasted)

@@ -90,7 +90,7 @@ final class StandstillDiagnosis implements Diagnosis {
         if (!member.look().isSilent()
                 || hostMayBeDown(member)
                 || since == null
-                || now.isBefore(since.plus(CauseTracker.CONFIRMATION))) {
+                || now.isBefore(since.plus(EarlierCauses.CONFIRMATION))) {
             return List.of();
         }
         Fact accepts = Fact.observed(() -> member.name() + " accepts connections");

@@ -3,8 +3,7 @@
  *
  * <p>Each {@link io.quorumwatch.desk.diagnosis.Diagnosis} derives hypotheses from the evidence. The profile's
  * {@link io.quorumwatch.catalogue.runbook.Runbook} says which conditions a cause explains and what to do about it.
- * {@link io.quorumwatch.incident.diagnosis.CauseTracker} orders the causes, says which are proven, and keeps the root cause
- * through the recovery.
+ * {@link io.quorumwatch.incident.diagnosis.CauseRanking} orders the causes for those who read further.
  */
 @NullMarked
 package io.quorumwatch.incident.diagnosis;

@@ -6,6 +6,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.health.restart.RestartApprovals;
 import io.quorumwatch.incident.diagnosis.Candidate;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
+import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.Headlines;
 import io.quorumwatch.incident.diagnosis.Procedure;
@@ -51,6 +52,14 @@ public final class Matches {
     /** The situations with the restarts that they permit, but without steps; never empty. */
     public List<Situation> situations() {
         return situations;
+    }
+
+    /** The findings of the matches, in the order of the table. */
+    public List<CauseId> findings() {
+        return matches.stream()
+                .flatMap(match -> match.findings().stream())
+                .map(Candidate::id)
+                .toList();
     }
 
     /** The situations with the steps that restart advice allows. */

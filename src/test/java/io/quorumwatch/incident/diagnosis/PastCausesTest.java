@@ -43,7 +43,7 @@ class PastCausesTest {
     }
 
     @Test
-    void aResolutionLeavesOutAMemberThatWasBackBeforeTheOutage() {
+    void aResolvedIncidentNamesEveryMemberThatStopped() {
         committee.firesFor("m1", "fsync-slow");
         committee.refuses("m2").bonds(1, "m1", "m3").passes(12).firesFor("m2", "member-down");
         assertThat(news().firstCause().subjects()).containsExactly("m2");
@@ -68,7 +68,7 @@ class PastCausesTest {
 
         Incident resolved = news();
         assertThat(resolved.resolved()).isTrue();
-        assertThat(resolved.firstCause().subjects()).containsExactly("m3");
+        assertThat(resolved.firstCause().subjects()).containsExactly("m2", "m3");
     }
 
     @Test

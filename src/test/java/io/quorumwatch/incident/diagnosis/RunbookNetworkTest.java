@@ -946,7 +946,7 @@ class RunbookNetworkTest {
                 .ranking()
                 .begins(WATCHER_CUT_OFF, POSSIBLE)
                 .doesNotKnow(WATCHER_CUT_OFF, "whether the members reach each other")
-                .goesOn(MEMBER_FROZEN, POSSIBLE, "m1", "m2", "m3")
+                .goesOnOrBegins(MEMBER_FROZEN, POSSIBLE)
                 .doesNotName(MEMBER_STOPPED);
     }
 

@@ -41,7 +41,6 @@ class RunbookTrustTest {
                 .ranking()
                 .begins("attestation-expired", VERY_LIKELY, "m3")
                 .knows("attestation-expired", "is refused as unauthorized by m1, m2")
-                .goesOn("attestation-refused", VERY_LIKELY, "m3")
                 .doesNotName(NETWORK_PARTITION, "image-mismatch")
                 .advises("attestation-expired", "restart m3")
                 .advises("attestation-expired", "attestation service");

@@ -35,7 +35,7 @@ class StuckLogTest {
         writes(committee().leads("m1", "m2"), 12, 200, "m2", "m3")
                 .fires("leader-multiple")
                 .ranking()
-                .begins(MEMBER_FROZEN, LIKELY, "m1")
+                .goesOn(MEMBER_FROZEN, LIKELY, "m1")
                 .knows(
                         MEMBER_FROZEN,
                         "m1 responds, but its committed index has not advanced since 2026-05-01T12:00:35Z")

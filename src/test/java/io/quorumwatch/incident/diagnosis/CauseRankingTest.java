@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("simulation")
-class CauseTrackerTest {
+class CauseRankingTest {
 
     @Test
     void aLeaderThatCommitsIsNotInAnotherCluster() {

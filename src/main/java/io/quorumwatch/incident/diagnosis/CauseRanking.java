@@ -1,0 +1,178 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
+import io.quorumwatch.incident.diagnosis.Candidate.Phase;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ranks the causes of one incident, for {@code explain}, the API, labels and metrics. No message depends on it. Pure.
+ *
+ * <p>Very likely causes and those behind the matching rows come first, then the earlier faults of the incident, then what else the evidence allows. A cause that
+ * explains no further condition is only an alternative.
+ */
+public final class CauseRanking {
+
+    /**
+     * One cause in the ranking.
+     *
+     * @param leads the firing conditions that no cause before it explains
+     */
+    public record Entry(Candidate cause, List<Verdict> leads, boolean alternative) {}
+
+    private final CaseFile file;
+    private final CauseGraph graph;
+    private final EarlierCauses earlier;
+    private List<Entry> ranked = List.of();
+
+    public CauseRanking(CaseFile file) {
+        this.file = file;
+        graph = new CauseGraph(file);
+        earlier = new EarlierCauses(file);
+    }
+
+    public EarlierCauses earlier() {
+        return earlier;
+    }
+
+    /**
+     * Ranks the causes of the open incident; never none.
+     *
+     * @param matched the findings of the matching rows, in the order of the table
+     * @param outage the verdict of {@code cluster-not-ready}; null if that does not fire
+     * @param notReady why each component of the cluster is not ready, by name
+     */
+    public List<Entry> rank(
+            Proposal proposal,
+            List<CauseId> matched,
+            @Nullable Verdict outage,
+            Map<String, String> notReady,
+            Instant now) {
+        List<Candidate> present = proposal.candidates().stream()
+                .filter(each -> each.phase() == Phase.PRESENT && !each.basis().isProvisional())
+                .toList();
+        List<Candidate> ofRows = matched.stream()
+                .flatMap(id -> present.stream()
+                        .filter(each -> each.id().equals(id) || (id.subject() == null && each.is(id.cause()))))
+                .toList();
+        Stream<Candidate> first = Stream.concat(
+                        ofRows.stream(), present.stream().filter(CauseRanking::isVeryLikely))
+                .sorted(Comparator.comparing(each -> !isVeryLikely(each)));
+        List<Candidate> past = earlier.recall(proposal, now);
+        Stream<Candidate> others = proposal.candidates().stream()
+                .sorted(Comparator.comparing(Candidate::phase)
+                        .thenComparing(Candidate::basis)
+                        .thenComparing(Candidate::likelihood, Comparator.reverseOrder())
+                        .thenComparingInt(
+                                each -> file.runbook().position(each.id().cause()))
+                        .thenComparing(each -> String.valueOf(each.id().subject())));
+        List<Entry> entries = new ArrayList<>();
+        Stream.of(first, past.stream(), others)
+                .flatMap(causes -> causes)
+                .forEach(each -> add(entries, each, ofRows.contains(each) || past.contains(each)));
+        List<Verdict> unexplained = unexplained(entries, proposal.firing());
+        if (!unexplained.isEmpty() || (entries.isEmpty() && outage == null)) {
+            entries.add(new Entry(UnknownCause.of(file, unexplained, now), unexplained, false));
+        }
+        if (outage != null) {
+            explainOutage(entries, outage, notReady);
+        }
+        entries.sort(Comparator.comparing(Entry::alternative)
+                .thenComparing(entry ->
+                        entry.cause().phase() == Phase.ENDED || entry.cause().is(Condition.OUTAGES_REPEATED.key()))
+                .thenComparingInt(entry -> -graph.weight(entry.leads().stream()
+                        .filter(verdict -> !verdict.recovering())
+                        .toList())));
+        entries.stream().filter(entry -> !entry.alternative()).forEach(entry -> earlier.remember(entry.cause(), now));
+        ranked = entries;
+        return entries;
+    }
+
+    private static boolean isVeryLikely(Candidate cause) {
+        return cause.likelihood() == Likelihood.VERY_LIKELY && !cause.restatesCondition();
+    }
+
+    /** The same fault on several members ranks together. */
+    private static void add(List<Entry> entries, Candidate cause, boolean isFault) {
+        if (entries.stream().anyMatch(entry -> entry.cause().id().equals(cause.id()))) {
+            return;
+        }
+        List<Verdict> leads = unexplained(entries, cause.explained());
+        boolean alike = entries.stream()
+                .anyMatch(entry -> !entry.alternative()
+                        && entry.cause().is(cause.id().cause())
+                        && entry.cause().basis() == cause.basis());
+        if (isFault || alike || !leads.isEmpty()) {
+            entries.add(new Entry(cause, leads, false));
+        } else if (cause.phase() == Phase.PRESENT && !cause.explained().isEmpty() && !cause.restatesCondition()) {
+            entries.add(new Entry(cause, leads, true));
+        }
+    }
+
+    private static List<Verdict> unexplained(List<Entry> entries, List<Verdict> verdicts) {
+        return verdicts.stream()
+                .filter(verdict ->
+                        entries.stream().noneMatch(entry -> entry.leads().contains(verdict)))
+                .toList();
+    }
+
+    /** {@code cluster-not-ready} only says that an outage lasts, so it is its own cause only if no other can account for that. */
+    private void explainOutage(List<Entry> entries, Verdict outage, Map<String, String> notReady) {
+        Optional<Entry> behind = entries.stream()
+                .filter(entry -> !entry.alternative()
+                        && entry.cause().explained().stream()
+                                .anyMatch(verdict ->
+                                        graph.stopsService(verdict) || notReady.containsValue(verdict.condition())))
+                .findFirst()
+                .or(() -> entries.stream()
+                        .filter(entry -> graph.canStopService(entry.cause().id().cause()))
+                        .findFirst());
+        Entry entry = behind.orElseGet(() -> new Entry(UnknownCause.ofOutage(outage, notReady), List.of(), false));
+        int position = behind.map(entries::indexOf).orElse(entries.size());
+        entries.remove(entry);
+        entries.add(
+                position,
+                new Entry(
+                        entry.cause().plus(Evidence.NONE, List.of(outage)),
+                        Stream.concat(entry.leads().stream(), Stream.of(outage)).toList(),
+                        false));
+    }
+
+    /** The causes of the incident once it is resolved, that of its most severe condition first; never none. */
+    public List<Entry> conclude(Instant now) {
+        List<Candidate> causes = earlier.all();
+        Candidate fallback = ranked.isEmpty()
+                ? UnknownCause.of(file, List.of(), now)
+                : ranked.get(0).cause();
+        return (causes.isEmpty() ? List.of(fallback) : causes)
+                .stream()
+                        .map(each ->
+                                new Entry(each.in(Phase.ENDED, each.evidence(), each.explained()), List.of(), false))
+                        .toList();
+    }
+
+    /** Whether the first or a very likely cause can produce the condition. */
+    public boolean expects(String condition) {
+        return ranked.stream()
+                .filter(entry -> entry.equals(ranked.get(0)) || entry.cause().likelihood() == Likelihood.VERY_LIKELY)
+                .anyMatch(entry -> graph.explains(entry.cause().id().cause(), condition));
+    }
+
+    /** Whether any cause can stall rounds or hide a stall. */
+    public boolean mayStallRounds() {
+        return ranked.stream()
+                .map(Entry::cause)
+                .anyMatch(each -> each.is(Cause.WATCHER_CUT_OFF)
+                        || graph.explains(each.id().cause(), Condition.ROUND_STALL.key()));
+    }
+}
