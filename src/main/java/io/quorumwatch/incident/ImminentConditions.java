@@ -7,27 +7,25 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.incident.diagnosis.CauseRanking;
 import java.time.Instant;
 
 /** One fault often shows as several conditions in turn. This finds out whether the next one is about to fire. */
-record ImminentConditions(CaseFile file, CauseRanking causes) {
+record ImminentConditions(CaseFile file) {
 
-    /** Whether the incident's cause is expected to fire another condition soon. */
+    /** Whether another condition is expected to fire soon, so that a resolution would be followed by a new alert. */
     boolean expected(Incident incident, Instant now) {
         return awaitsRound(incident, now)
                 || file.verdicts().pending().stream()
                         .anyMatch(verdict -> verdict.severity() != Severity.INFO
-                                && file.plan().firesBy(verdict, now.plus(Timing.SOON))
-                                && causes.expects(verdict.condition()));
+                                && file.plan().firesBy(verdict, now.plus(Timing.SOON)));
     }
 
     /** A round stall has no pending period, so it is imminent if no round was finalized since the fault began. */
     private boolean awaitsRound(Incident incident, Instant now) {
         Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
         RoundFigures rounds = stall == null ? null : RoundFigures.of(stall.evidence());
-        boolean mayStall = causes.mayStallRounds();
-        if (rounds == null || !mayStall) {
+
+        if (rounds == null) {
             return false;
         }
         Instant last = rounds.lastAt();

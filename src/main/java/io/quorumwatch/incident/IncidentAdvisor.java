@@ -156,8 +156,4 @@ public final class IncidentAdvisor {
     public List<RankedCause> conclude(Instant now) {
         return CauseReport.ofResolved(file, now).of(causes.conclude(now));
     }
-
-    public CauseRanking causes() {
-        return causes;
-    }
 }

@@ -359,10 +359,7 @@ public final class IncidentLifecycle {
     }
 
     private boolean expectsConditions(Incident incident, Instant now) {
-        return barrier.call(
-                CAUSE_FINDING,
-                () -> new ImminentConditions(file, advisor.causes()).expected(incident, now),
-                () -> false);
+        return barrier.call(CAUSE_FINDING, () -> new ImminentConditions(file).expected(incident, now), () -> false);
     }
 
     private Advice noAdvice() {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
 import java.time.Instant;
@@ -60,6 +61,7 @@ public final class CauseRanking {
             Instant now) {
         List<Candidate> present = proposal.candidates().stream()
                 .filter(each -> each.phase() == Phase.PRESENT && !each.basis().isProvisional())
+                .filter(each -> !isSymptom(each, proposal))
                 .toList();
         List<Candidate> ofRows = matched.stream()
                 .flatMap(id -> present.stream()
@@ -96,6 +98,19 @@ public final class CauseRanking {
         entries.stream().filter(entry -> !entry.alternative()).forEach(entry -> earlier.remember(entry.cause(), now));
         ranked = entries;
         return entries;
+    }
+
+    /** A row may lead with a symptom, such as failing requests or the risk that a former leader poses, which is no cause of its own. */
+    private static boolean isSymptom(Candidate cause, Proposal proposal) {
+        if (cause.is(ClientCheckDiagnosis.FAILING)) {
+            return !cause.isProven();
+        }
+        return cause.restatesCondition()
+                && !cause.is(Condition.CRASH_LOOP.key())
+                && proposal.candidates().stream()
+                        .filter(other ->
+                                other.basis() == Basis.PROOF && !other.id().equals(cause.id()))
+                        .anyMatch(other -> other.explained().containsAll(cause.explained()));
     }
 
     private static boolean isVeryLikely(Candidate cause) {
@@ -159,20 +174,5 @@ public final class CauseRanking {
                         .map(each ->
                                 new Entry(each.in(Phase.ENDED, each.evidence(), each.explained()), List.of(), false))
                         .toList();
-    }
-
-    /** Whether the first or a very likely cause can produce the condition. */
-    public boolean expects(String condition) {
-        return ranked.stream()
-                .filter(entry -> entry.equals(ranked.get(0)) || entry.cause().likelihood() == Likelihood.VERY_LIKELY)
-                .anyMatch(entry -> graph.explains(entry.cause().id().cause(), condition));
-    }
-
-    /** Whether any cause can stall rounds or hide a stall. */
-    public boolean mayStallRounds() {
-        return ranked.stream()
-                .map(Entry::cause)
-                .anyMatch(each -> each.is(Cause.WATCHER_CUT_OFF)
-                        || graph.explains(each.id().cause(), Condition.ROUND_STALL.key()));
     }
 }

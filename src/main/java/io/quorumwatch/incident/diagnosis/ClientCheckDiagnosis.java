@@ -20,7 +20,7 @@ import java.util.Set;
 /** What client checks show and scrapes do not: a leader that rejects requests, or a member that only the agent's scrapes cannot reach. */
 final class ClientCheckDiagnosis implements Diagnosis {
 
-    private static final String FAILING = "client-requests-failing";
+    static final String FAILING = "client-requests-failing";
     private static final String STORAGE = "storage-failing";
     private static final String CLOSED = "monitoring-port-closed";
 
