@@ -72,7 +72,7 @@ final class SituationStatements {
                 .flatMap(keys -> keys);
     }
 
-    /** The disruptive steps that would restart the members which are down, or have just restarted. */
+    /** The disruptive steps that would stop or restart the members which are down, or have just restarted. */
     static Stream<String> carriedOut(Incident content) {
         Instant recently = content.at().minus(NewsRule.CONFIRMATION);
         return content.facts().stream()
@@ -80,7 +80,9 @@ final class SituationStatements {
                         || (fact.kind() == IncidentFact.Kind.RESTARTED
                                 && fact.since() != null
                                 && fact.since().isAfter(recently)))
-                .flatMap(fact -> describe(Action.of(Action.Kind.RESTART, fact.members())))
+                .flatMap(fact ->
+                        Stream.of(Action.Kind.RESTART, Action.Kind.STOP).map(kind -> Action.of(kind, fact.members())))
+                .flatMap(SituationStatements::describe)
                 .map(Statement.DISRUPTIVE_STEP::key);
     }
 

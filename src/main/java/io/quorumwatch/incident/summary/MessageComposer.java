@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.summary;
 
+import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact.Service;
@@ -94,12 +95,22 @@ public final class MessageComposer {
         facts.removeIf(fact -> !standsAlone
                 && fact.equals(pastOutage())
                 && before.durations().outages() == summary.durations().outages());
+        if (fences(before.leading())
+                && summary.service() == Service.SERVING
+                && Situation.of(incident).stream().noneMatch(Situation::disruptive)) {
+            facts.add(0, "Fencing is no longer needed.");
+        }
         if (rise != 0 && message.title().equals(earlier.title())) {
             facts.add("The severity " + (rise > 0 ? "rose" : "fell") + " from "
                     + previous.severity().word() + ", and the incident has been open since "
                     + summary.facts().time(incident.openedAt()) + ".");
         }
         return new Message(message.title(), facts, message.step(), message.details());
+    }
+
+    private static boolean fences(Situation situation) {
+        FirstStep step = situation.firstStep();
+        return step != null && step.actions().stream().anyMatch(action -> action.kind() == Action.Kind.STOP);
     }
 
     /** The first safe action of the leading situation. */
