@@ -132,7 +132,7 @@ final class RestartText {
         }
         return member.name()
                 + (quorum.role(member) == MemberState.BOOTING
-                        ? " is still starting."
+                        ? " does not serve yet."
                         : render(" is behind the {term:leader}."));
     }
 

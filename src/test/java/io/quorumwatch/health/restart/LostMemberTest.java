@@ -60,7 +60,7 @@ class LostMemberTest {
         watch("patroni");
 
         run(40, (member, reading) -> member == 3 ? reading.with(Signal.IN_GROUP, 0) : reading);
-        assertThat(advice("server-2").message()).contains("server-3 is still starting");
+        assertThat(advice("server-2").message()).contains("server-3 does not serve yet");
         assertThat(advice("server-3").safe()).isFalse();
 
         run(1, (member, reading) -> member == 3 ? with(reading.with(Signal.IN_GROUP, 0), "start-failed", 1) : reading);
