@@ -4,13 +4,12 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
-import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Link;
@@ -224,22 +223,11 @@ final class IncidentFacts {
         if (error != null) {
             facts.add(new IncidentFact(Kind.ERROR, name, List.of(), null, error));
         }
-        String fatal = member.responds() ? null : fatalErrorOf(file.member(member.member()));
+        String fatal = ProcessFacts.fatalError(file.member(member.member()));
         if (fatal != null) {
             facts.add(new IncidentFact(Kind.FATAL_ERROR, name, List.of(), null, fatal));
         }
         return facts;
-    }
-
-    /** An error from before its last response did not end the process. */
-    private static @Nullable String fatalErrorOf(@Nullable MemberCase member) {
-        LogEvent event = member == null ? null : member.events().lastEvent(LogEvent.FATAL_ERROR);
-        MemberReading lastResponse = member == null ? null : member.page();
-        return event == null
-                        || (lastResponse != null
-                                && event.at().isBefore(lastResponse.askedAt().minusSeconds(1)))
-                ? null
-                : event.line();
     }
 
     private static IncidentFact ofFailedScrape(Presence member, RequestFailure failure) {

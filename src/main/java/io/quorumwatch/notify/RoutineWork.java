@@ -156,7 +156,14 @@ final class RoutineWork {
                 ? !affected.isEmpty()
                 : affected.contains(member)
                         && (!condition.flapping() || notable.patched().contains(member))
-                        && !notable.overdue().contains(member);
+                        && !notable.overdue().contains(member)
+                        && facts(IncidentFact.Kind.FATAL_ERROR, member) == 0;
+    }
+
+    private long facts(IncidentFact.Kind kind, String member) {
+        return content.facts().stream()
+                .filter(fact -> fact.kind() == kind && fact.members().contains(member))
+                .count();
     }
 
     /** Two starts already count as a crash loop. A third one is no patching, even if it was too quick to be an absence. */
@@ -165,11 +172,7 @@ final class RoutineWork {
         return condition.condition().equals(Condition.CRASH_LOOP.key())
                 && member != null
                 && notable.patched().contains(member)
-                && content.facts().stream()
-                                .filter(fact -> fact.kind() == IncidentFact.Kind.RESTARTED
-                                        && fact.members().contains(member))
-                                .count()
-                        <= 2;
+                && facts(IncidentFact.Kind.RESTARTED, member) <= 2;
     }
 
     /** A symptom can outlast the absence that led to it, and is then a situation of its own. */

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
@@ -28,6 +29,7 @@ class RoutineWorkTest {
     private static final List<String> MEMBERS = List.of("m0", "m1", "m2");
 
     private Simulation world = new Simulation(1, "kv");
+    private List<IncidentFact> facts = List.of();
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
@@ -63,6 +65,17 @@ class RoutineWorkTest {
         world.recover("kv");
         world.advance(40);
         assertThat(world.slack.news()).containsExactly("kv warning", "kv resolved");
+    }
+
+    @Test
+    void aMemberWithAFatalErrorIsReportedPromptly() {
+        facts = List.of(
+                new IncidentFact(IncidentFact.Kind.FATAL_ERROR, List.of("m0"), List.of(), null, "crc mismatch"));
+        absent("m0", "member-stopped", Service.SERVING);
+
+        world.advance(15);
+
+        assertThat(world.slack.news()).containsExactly("kv warning");
     }
 
     @Test
@@ -233,6 +246,10 @@ class RoutineWorkTest {
                 conditions,
                 List.of(proven),
                 null,
-                new Impact(service, Map.of(member, "down"))));
+                new Impact(service, Map.of(member, "down")),
+                null,
+                facts,
+                null,
+                null));
     }
 }

@@ -112,6 +112,14 @@ final class AbsenceDiagnosis implements Diagnosis {
                 && file.plan().cluster().discover() != null
                 && file.plan().catalogue().topology() != Topology.EXTERNAL;
         String unconfirmed = mayBeLost && !kept ? "member-stopped.unlisted" : "member-stopped.unconfirmed";
+        String remedy;
+        if (removed == Truth.TRUE) {
+            remedy = "member-stopped.removed";
+        } else if (!kept && ProcessFacts.fatalError(member) != null) {
+            remedy = "member-stopped.fatal";
+        } else {
+            remedy = kept || !member.everStarted() ? unconfirmed : Cause.MEMBER_STOPPED;
+        }
         return new Hypothesis(
                         Cause.MEMBER_STOPPED,
                         name,
@@ -121,13 +129,7 @@ final class AbsenceDiagnosis implements Diagnosis {
                                 ? List.of(runsElsewhere(file, member))
                                 : List.of(ProcessFacts.answersUnusably(member), runsElsewhere(file, member)),
                         () -> QuorumFacts.withNeededVoters(
-                                Step.of(
-                                                removed == Truth.TRUE
-                                                        ? "member-stopped.removed"
-                                                        : kept || !member.everStarted()
-                                                                ? unconfirmed
-                                                                : Cause.MEMBER_STOPPED,
-                                                member)
+                                Step.of(remedy, member)
                                         .with("votes", file.state().membership().votes())
                                         .with("maybe_removed", removed == Truth.UNKNOWN)
                                         .with("voter", voter),

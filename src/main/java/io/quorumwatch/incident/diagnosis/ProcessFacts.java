@@ -1,5 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
@@ -23,6 +25,19 @@ public final class ProcessFacts {
     /** Whether its own process responds, although not with anything usable. */
     static boolean respondsWithError(@Nullable MemberCase member) {
         return member != null && member.look().isUnusable() && !member.look().mayBeAStandIn();
+    }
+
+    /** The fatal error that a member has logged since its last response; null if there is none, or it responds. */
+    public static @Nullable String fatalError(@Nullable MemberCase member) {
+        if (member == null || member.presence().responds()) {
+            return null;
+        }
+        LogEvent event = member.events().lastEvent(LogEvent.FATAL_ERROR);
+        MemberReading last = member.page();
+        return event == null
+                        || (last != null && event.at().isBefore(last.askedAt().minusSeconds(1)))
+                ? null
+                : event.line();
     }
 
     /** Whether its scrapes get status 500, from itself or from a proxy such as etcd's grpc-proxy. */

@@ -68,7 +68,8 @@ public final class QuorumFacts {
         boolean lost = !voters.haveMajorityWithout(Presence::hasEnded) || file.stands(Condition.QUORUM_LOST);
         int needed = voters.shortfallWithout(voter -> !voter.runs() && voter.since() != null);
         List<String> stable = stopped.stream()
-                .filter(name -> !file.stands(Condition.CRASH_LOOP, name))
+                .filter(name ->
+                        !file.stands(Condition.CRASH_LOOP, name) && ProcessFacts.fatalError(file.member(name)) == null)
                 .toList();
         List<String> choices = stable.size() >= needed ? stable : stopped;
         return lost && needed > 0 && needed <= choices.size() && choices.contains(step.member())

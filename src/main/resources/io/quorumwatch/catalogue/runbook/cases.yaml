@@ -7,6 +7,7 @@
 .credentials: the agent cannot read its credentials
 .emptied: it rejects a token that its peers accept
 .exceeded: more has failed than the window covers
+.fatal: it has logged a fatal error
 .hidden: its peers still reach it
 .inferred: no metric proves it
 .left: it left gracefully

@@ -441,7 +441,7 @@ causes:
     summary: Messages between two members pass in only one direction.
     explains: [connectivity, leadership, history, progress, rounds]
     remedy:
-      brief: Connect from {member} to the peer port of {detail.receiver}, and check the firewall rules on both hosts.
+      brief: Check the peer ports of {member} and {detail.receiver} from each other, their firewall rules, and their addresses in the member list.
       check: >-
         Check whether messages from {member} reach {detail.receiver}: read the firewall rules for the peer port on both hosts, inbound and
         outbound, and connect to that port from each to the other. A ping can succeed while the port is blocked. Check that both listen on
@@ -656,6 +656,12 @@ remedies:
       the agent's configuration or, if it was discovered, set the parameter committee-size to {detail.votes}.
     action: {inspect: membership}
     then: {run: add-member}
+  member-stopped.fatal:
+    brief: "{crash-log}, and fix its error before you start {member}. Keep its data directory."
+    check: "{crash-log}, and fix its error before you start {member}. Keep its data directory."
+    step: If its data is damaged, `quorumwatch recover {cluster} --lost {member}` shows how to replace it.
+    action: {inspect: log}
+    then: {start: member}
   member-stopped.left:
     brief: Start {member} again with its data, unless it was retired. Stop no other {term:member} until it votes again.
     step: >-

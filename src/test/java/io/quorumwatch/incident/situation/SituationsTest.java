@@ -50,6 +50,26 @@ class SituationsTest {
     }
 
     @Test
+    void aMemberWithAFatalErrorIsNotOfferedToRestoreQuorum() {
+        Case cluster = Case.etcd(3)
+                .passes(30)
+                .refuses("m3")
+                .bonds(1, "m1", "m2")
+                .passes(10)
+                .firesFor("m3", "member-down");
+        cluster.ledger.accept(read(cluster, "{\"level\":\"fatal\",\"error\":\"walpb: crc mismatch\"}"));
+        assertThat(message(cluster).step()).contains("fix its error before you start m3");
+
+        cluster.refuses("m2")
+                .bonds(0, "m1")
+                .passes(20)
+                .firesFor("m2", "member-down")
+                .fires("quorum-lost");
+
+        assertThat(message(cluster).step()).startsWith("Start m2").doesNotContain("m3");
+    }
+
+    @Test
     void anErrorThatTheMemberSurvivedIsNotQuoted() {
         Case cluster = Case.etcd(3).passes(30);
         cluster.ledger.accept(read(cluster, "failed to save snapshot: no space left on device"));
