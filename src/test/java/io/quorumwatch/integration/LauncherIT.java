@@ -74,9 +74,10 @@ class LauncherIT {
 
     @ParameterizedTest
     @CsvSource({
-        "6000, 0, 14000, -Xms1800m -XX:MaxNewSize=900m -XX:NewSize=900m",
-        "0, 2000, 14000, -Xms1800m -XX:MaxNewSize=900m -XX:NewSize=900m",
-        "1000, 0, 14000, -Xms300m -XX:MaxNewSize=640m -XX:NewSize=150m",
+        "12000, 0, 14000, -Xms2250m -XX:MaxNewSize=1125m -XX:NewSize=1125m",
+        "6000, 0, 14000, -Xms1125m -XX:MaxNewSize=640m -XX:NewSize=562m",
+        "0, 2000, 14000, -Xms1125m -XX:MaxNewSize=640m -XX:NewSize=562m",
+        "1000, 0, 14000, -Xms187m -XX:MaxNewSize=640m -XX:NewSize=93m",
         "6000, 0, 1200, -Xms600m -XX:NewSize=300m",
         "6000, 0, 300, -Xms150m",
         "100, 0, 14000, -XX:MaxNewSize=640m"
