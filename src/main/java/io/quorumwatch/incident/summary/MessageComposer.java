@@ -304,7 +304,9 @@ public final class MessageComposer {
         }
         boolean again = withRecovery && summary.service() == Service.SERVING;
         if (durations.outages() > 1) {
-            return state() + (again ? " again (" : " (") + durations.outages() + " outages, " + downtime + " in total)";
+            // The total still grows during an outage, and a reminder repeats it.
+            String total = summary.service() == Service.NOT_SERVING ? "at least " + downtime : downtime;
+            return state() + (again ? " again (" : " (") + durations.outages() + " outages, " + total + " in total)";
         }
         return again ? state() + " again after " + downtime : state();
     }
