@@ -25,6 +25,9 @@ public final class DiskSync {
      */
     public static final int PROVING_ADVANCES = 3;
 
+    /** A wait of this many seconds for one fsync is a stall. */
+    public static final int STALL_SECONDS = 5;
+
     private DiskSync() {}
 
     /** Whether the member's recent WAL fsyncs were slower than the limit of {@code fsync-slow}. */

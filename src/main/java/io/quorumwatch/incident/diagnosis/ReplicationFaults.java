@@ -51,9 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 record ReplicationFaults(CaseFile file, Instant now) {
 
-    /** A shorter wait counts as one slow fsync. */
-    private static final double MIN_STALL_SECONDS = 5;
-
     /** By then a follower that is cut off reports that itself, at the usual timeouts. */
     private static final Duration NOTICES_CUT = Duration.ofSeconds(25);
 
@@ -131,7 +128,7 @@ record ReplicationFaults(CaseFile file, Instant now) {
     private @Nullable Hypothesis disk(MemberCase member) {
         Signals signals = member.answers() ? member.history().observed().signals() : Signals.NONE;
         double waited = signals.get(DiskSync.WAIT_SIGNAL);
-        if (waited >= MIN_STALL_SECONDS && !(waited < 2 * signals.get(Signal.FSYNC_P99))) {
+        if (waited >= DiskSync.STALL_SECONDS && !(waited < 2 * signals.get(Signal.FSYNC_P99))) {
             String fact = "the WAL fsync count of " + member.name()
                     + " stands still while entries wait, and it sends no Raft messages";
             return Hypothesis.proven(
@@ -235,7 +232,7 @@ record ReplicationFaults(CaseFile file, Instant now) {
     private @Nullable Hypothesis onlyHeartbeats(MemberCase member) {
         Instant since = member.stuckSince();
         Signals signals = member.history().observed().signals();
-        boolean idle = signals.get(DiskSync.WAIT_SIGNAL) < MIN_STALL_SECONDS
+        boolean idle = signals.get(DiskSync.WAIT_SIGNAL) < DiskSync.STALL_SECONDS
                 && signals.get(Signal.APPLIED_INDEX) >= signals.get(Signal.COMMIT_INDEX);
         boolean declared = file.runbook().cause(Cause.ENTRIES_NOT_ARRIVING) != null;
         if (!declared

@@ -3,6 +3,7 @@ package io.quorumwatch.profile.etcd;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.state.DiskSync;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,12 @@ final class FsyncWait {
         if (!signals.has(FSYNCS) || (hasPeers && !signals.has(SENT))) {
             return Double.NaN;
         }
-        if (reading.restarted() || !signals.isTrue(Signal.HEARS_LEADER) || hasRun(signals)) {
+        // A broken link to a peer also moves the counters of messages, slowly. So only progress ends a stall.
+        boolean stalled = waited(reading) >= DiskSync.STALL_SECONDS;
+        if (reading.restarted()
+                || !signals.isTrue(Signal.HEARS_LEADER)
+                || hasProgressed(signals)
+                || (!stalled && hasSent(signals))) {
             baseline = signals;
             waitingSince = null;
             return 0;
@@ -56,18 +62,25 @@ final class FsyncWait {
         if (waitingSince == null && hasWork && !explained) {
             waitingSince = reading.answeredAt();
         }
+        return waited(reading);
+    }
+
+    private double waited(MemberReading reading) {
         return waitingSince == null
                 ? 0
                 : Duration.between(waitingSince, reading.answeredAt()).toMillis() / 1e3;
     }
 
-    private boolean hasRun(Signals signals) {
-        double links = signals.has(Signal.BONDS) ? Math.max(1, signals.get(Signal.BONDS)) : 0;
+    private boolean hasProgressed(Signals signals) {
         return !baseline.has(FSYNCS)
                 || increase(signals, FSYNCS) != 0
                 || increase(signals, Signal.COMMIT_INDEX.word()) != 0
-                || increase(signals, Signal.APPLIED_INDEX.word()) != 0
-                || increase(signals, SEND_FAILURES) > 2 * links
+                || increase(signals, Signal.APPLIED_INDEX.word()) != 0;
+    }
+
+    private boolean hasSent(Signals signals) {
+        double links = signals.has(Signal.BONDS) ? Math.max(1, signals.get(Signal.BONDS)) : 0;
+        return increase(signals, SEND_FAILURES) > 2 * links
                 || increase(signals, SENT)
                         > HEARTBEAT_TOLERANCE * increase(signals, HEARTBEATS) + HEARTBEAT_ROUND_BYTES * links;
     }
