@@ -17,6 +17,8 @@ record ImminentConditions(CaseFile file) {
         return awaitsRound(incident, now)
                 || file.verdicts().pending().stream()
                         .anyMatch(verdict -> verdict.severity() != Severity.INFO
+                                // The restarts that it counts may have been the repair.
+                                && !Condition.CRASH_LOOP.isOf(verdict)
                                 && file.plan().firesBy(verdict, now.plus(Timing.SOON)));
     }
 

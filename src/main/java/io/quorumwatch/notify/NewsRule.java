@@ -209,7 +209,7 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
                 if (first || returns) {
                     yield first ? null : STABILITY;
                 }
-                if (SituationStatements.followsFromRestart(key, news.earlier())) {
+                if (SituationStatements.followsFromRestart(key, news)) {
                     yield STABILITY;
                 }
                 yield pages && !news.lastSaid(Statement.ACTION) ? Duration.ZERO : GATHERING;

@@ -6,8 +6,10 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -72,26 +74,31 @@ final class SituationStatements {
                 .flatMap(keys -> keys);
     }
 
-    /** The disruptive steps that would stop or restart the members which are down, or have just restarted. */
+    /** The disruptive steps that would restart the members which are down, or stop or restart those that have just restarted. */
     static Stream<String> carriedOut(Incident content) {
         Instant recently = content.at().minus(NewsRule.CONFIRMATION);
-        return content.facts().stream()
-                .filter(fact -> fact.kind() == IncidentFact.Kind.REFUSING
-                        || (fact.kind() == IncidentFact.Kind.RESTARTED
-                                && fact.since() != null
-                                && fact.since().isAfter(recently)))
-                .flatMap(fact ->
-                        Stream.of(Action.Kind.RESTART, Action.Kind.STOP).map(kind -> Action.of(kind, fact.members())))
-                .flatMap(SituationStatements::describe)
-                .map(Statement.DISRUPTIVE_STEP::key);
+        List<Action> done = new ArrayList<>();
+        for (IncidentFact fact : content.facts()) {
+            if (fact.kind() == IncidentFact.Kind.REFUSING) {
+                done.add(Action.of(Action.Kind.RESTART, fact.members()));
+            } else if (fact.kind() == IncidentFact.Kind.RESTARTED
+                    && fact.since() != null
+                    && fact.since().isAfter(recently)) {
+                done.add(Action.of(Action.Kind.RESTART, fact.members()));
+                done.add(Action.of(Action.Kind.STOP, fact.members()));
+            }
+        }
+        return done.stream().flatMap(SituationStatements::describe).map(Statement.DISRUPTIVE_STEP::key);
     }
 
-    /** Whether the statement asks to start a member whose restart an earlier message asked for. */
-    static boolean followsFromRestart(String key, List<String> earlier) {
+    /** Whether the statement asks to start a member that has merely stopped, and whose restart an earlier message asked for. */
+    static boolean followsFromRestart(String key, News news) {
         String start = Statement.ACTION.key(describe(Action.Kind.START, List.of()));
         return key.startsWith(start)
-                && earlier.contains(
-                        Statement.ACTION.key(describe(Action.Kind.RESTART, List.of())) + key.substring(start.length()));
+                && news.current().contains(Statement.FIRST_STEP.key(Cause.MEMBER_STOPPED))
+                && news.earlier()
+                        .contains(Statement.ACTION.key(describe(Action.Kind.RESTART, List.of()))
+                                + key.substring(start.length()));
     }
 
     /** Whether the key is about the step, and not about the cluster. */

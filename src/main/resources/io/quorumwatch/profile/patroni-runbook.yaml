@@ -265,7 +265,7 @@ remedies:
     action: {inspect: configuration}
 
 headlines:
-  split-brain-risk: the former primary {subjects} {is} unreachable, and {is} possibly still accepting writes
+  split-brain-risk: the former primary {subjects} {is} unreachable
   dcs-down: its DCS, which stores the leader lock, {is} down
   no-successor: the primary {is} gone, and Patroni {cannot} promote any replica
   postgres-stopped: Patroni {is} reporting PostgreSQL on {subjects} as not running

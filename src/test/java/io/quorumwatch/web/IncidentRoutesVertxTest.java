@@ -137,7 +137,9 @@ class IncidentRoutesVertxTest {
         assertThat(((JsonObject) ended.remove("message")).getString("title")).isEqualTo("acme has recovered");
         assertThat(ended)
                 .isEqualTo(new JsonObject(JsonForm.of(resolved))
-                        .put("summary", "acme has recovered. It was degraded for 1 s. The alert was: round-stall."));
+                        .put(
+                                "summary",
+                                "acme has recovered. It was degraded for 1 s. The last symptom was: round-stall."));
     }
 
     @Test

@@ -51,8 +51,7 @@ public record Prerequisite(String member, String text, Action action) {
         if (!failing.isEmpty()) {
             return new Prerequisite(
                     member,
-                    "First check the process, log and network of " + Prose.list(failing)
-                            + ", which may not serve reliably.",
+                    "First check the process, log and network of " + Prose.list(failing) + ".",
                     Action.of(
                             Action.Kind.INSPECT,
                             failing,

@@ -178,15 +178,12 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 plan == null ? ServiceNeeds.Kind.MAJORITY : plan.serviceNeeds().kind());
     }
 
-    /** What the incident was about. Empty after an outage: the downtime says more, and any one symptom would be taken for its cause. */
+    /** What the incident was about, for a reader who has no earlier message. */
     String pastSymptom() {
-        if (durations().downMs() > 0) {
-            return "";
-        }
         return incident.conditions().stream()
                 .map(IncidentCondition::condition)
                 .min(Comparator.comparing(Condition.CLUSTER_NOT_READY.key()::equals))
-                .map(key -> "The alert was: " + describe(key, incident.conditions()) + ".")
+                .map(key -> "The last symptom was: " + describe(key, incident.conditions()) + ".")
                 .orElse("");
     }
 

@@ -1,6 +1,5 @@
 package io.quorumwatch.incident.summary;
 
-import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact.Service;
@@ -41,7 +40,7 @@ public final class MessageComposer {
 
     /** Returns the message. The note is the notifier's own sentence about the alert, and may be empty. */
     public Message compose(String note) {
-        return incident.resolved() ? resolution(note) : report(note, false);
+        return incident.resolved() ? resolution(note, summary.pastSymptom()) : report(note, false);
     }
 
     /** The message's title and all facts, without a limit on their number. */
@@ -49,13 +48,12 @@ public final class MessageComposer {
         FactText seen = summary.facts();
         List<String> sentences = new ArrayList<>();
         if (incident.resolved()) {
-            Message message = resolution("");
-            sentences.add(message.title() + ".");
+            sentences.add(compose("").title() + ".");
             sentences.add(
                     incident.resolution() == Resolution.RECOVERED && incident.durations() != null
                             ? summary.durations().describe()
                             : "");
-            sentences.add(incident.resolution() == Resolution.REMOVED ? "" : pastFaults());
+            sentences.add(incident.resolution() == Resolution.REMOVED ? "" : pastFaults(summary.pastSymptom()));
         } else {
             String fault = mainFault();
             sentences.add(title(impact(true), fault) + ".");
@@ -77,10 +75,11 @@ public final class MessageComposer {
      * @param standsAlone whether it starts a thread, and so must leave out nothing
      */
     public Message composeUpdate(String note, Incident previous, boolean standsAlone) {
-        if (incident.resolved()) {
-            return resolution(note);
-        }
         IncidentSummary before = new IncidentSummary(previous, summary.plan());
+        if (incident.resolved()) {
+            String fault = new MessageComposer(before).mainFault();
+            return resolution(note, fault.isEmpty() ? "" : "The alert was: " + fault + ".");
+        }
         Message message = report(note, before.service() != Service.SERVING);
         Message earlier = new MessageComposer(before).compose(previous.flapping() ? note : "");
         int rise = incident.severity().compareTo(previous.severity());
@@ -95,22 +94,13 @@ public final class MessageComposer {
         facts.removeIf(fact -> !standsAlone
                 && fact.equals(pastOutage())
                 && before.durations().outages() == summary.durations().outages());
-        if (fences(before.leading())
-                && summary.service() == Service.SERVING
-                && Situation.of(incident).stream().noneMatch(Situation::disruptive)) {
-            facts.add(0, "Fencing is no longer needed.");
-        }
+
         if (rise != 0 && message.title().equals(earlier.title())) {
             facts.add("The severity " + (rise > 0 ? "rose" : "fell") + " from "
                     + previous.severity().word() + ", and the incident has been open since "
                     + summary.facts().time(incident.openedAt()) + ".");
         }
         return new Message(message.title(), facts, message.step(), message.details());
-    }
-
-    private static boolean fences(Situation situation) {
-        FirstStep step = situation.firstStep();
-        return step != null && step.actions().stream().anyMatch(action -> action.kind() == Action.Kind.STOP);
     }
 
     /** The first safe action of the leading situation. */
@@ -195,7 +185,7 @@ public final class MessageComposer {
                         seen.has(Kind.AGENT_OVERLOADED)
                                 ? "The agent is short of CPU, which can make its requests time out."
                                 : "",
-                        fault.isEmpty() && serving ? pastFaults() : "",
+                        fault.isEmpty() && serving ? pastFaults(summary.pastSymptom()) : "",
                         Prose.sentence(seen.fatalError()),
                         Prose.sentence(seen.addressChange()),
                         !explained || ownError ? Prose.sentence(seen.error()) : "",
@@ -248,6 +238,9 @@ public final class MessageComposer {
             return own;
         }
         Set<String> others = new HashSet<>(titled());
+        Situation.of(incident).stream()
+                .filter(each -> leading.explainsOutage() && each.proven() && !each.explainsOutage())
+                .forEach(each -> others.addAll(each.subjects()));
         leading.subjects().forEach(others::remove);
         Optional<String> observed = observations.except(others).stream().findFirst();
         List<String> unstated = summary.unstatedSymptoms()
@@ -311,30 +304,34 @@ public final class MessageComposer {
         return again ? state() + " again after " + downtime : state();
     }
 
-    private Message resolution(String note) {
+    private Message resolution(String note, String lastFault) {
         String cluster = incident.watched();
         if (incident.resolution() == Resolution.REMOVED) {
             return new Message(cluster + " is no longer monitored", List.of(note), "", "");
         }
         if (incident.resolution() == null) {
-            return new Message(cluster + ": this alert has ended", List.of(note, pastFaults()), "", "");
+            return new Message(cluster + ": this alert has ended", List.of(note, pastFaults(lastFault)), "", "");
         }
         return new Message(
                 cluster + " has recovered",
-                List.of(summary.durations().describeOutages("It"), pastFaults(), note),
+                List.of(summary.durations().describeOutages("It"), pastFaults(lastFault), note),
                 "",
                 "");
     }
 
-    /** What was observed, once it is over. A cause is only inferred, and stays behind the link. */
-    private String pastFaults() {
+    /**
+     * What was observed, once it is over. A cause is only inferred, and stays behind the link.
+     *
+     * @param lastFault stated if nothing else is. After an outage, it would be taken for the cause
+     */
+    private String pastFaults(String lastFault) {
         List<String> losses = summary.dataConditions()
                 .filter(key -> incident.resolved())
                 .map(key -> summary.describe(key, incident.conditions()))
                 .toList();
         String members = observations.past();
         if (losses.isEmpty()) {
-            return members.isEmpty() ? summary.pastSymptom() : members;
+            return members.isEmpty() && summary.durations().downMs() == 0 ? lastFault : members;
         }
         return (members + " The alert was: " + String.join("; ", losses) + ".").strip();
     }

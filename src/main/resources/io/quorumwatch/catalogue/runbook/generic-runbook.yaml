@@ -269,7 +269,7 @@ causes:
     proof: The Kubernetes API.
     explains: &pod [member-down, crash-loop, member-booting, connections-failing, split-brain-risk, connectivity, leadership, history, progress, rounds]
     remedy:
-      brief: Compare the memory limit of {member} with what it needs (`kubectl describe pod -n {detail.namespace} {member}`). Read the full procedure before you raise it, because that rolls every pod.
+      brief: Check the load of {member}, and compare it with its memory limit (`kubectl describe pod -n {detail.namespace} {member}`). Read the full procedure before you raise it, because that rolls every pod.
       step: >-
         Compare the memory limit of {member} (`kubectl describe pod -n {detail.namespace} {member}`) with what it needs. Raise the limit, or
         reduce the load. If it has no limit, its node ran out of memory. A new limit rolls every pod: use the guard or

@@ -120,7 +120,11 @@ class IncidentSummaryTest {
         durations = new Durations(36_000, 200_000, 0, 3);
         for (Service service : List.of(Service.SERVING, Service.NOT_SERVING, Service.UNKNOWN)) {
             impact = new Impact(service, Map.of());
-            assertThat(message().title()).contains(service == Service.NOT_SERVING ? "(3 outages, at least 36 s in total)" : "(3 outages, 36 s in total)");
+            assertThat(message().title())
+                    .contains(
+                            service == Service.NOT_SERVING
+                                    ? "(3 outages, at least 36 s in total)"
+                                    : "(3 outages, 36 s in total)");
         }
     }
 
