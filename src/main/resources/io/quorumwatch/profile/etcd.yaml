@@ -220,7 +220,7 @@ rules:
     value: &failure-ratio {ratio: [{rate: grpc-failures, window: 5m}, {rate: grpc-requests, window: 5m}]}
     above: 0.01
     # A learner rejects most requests by design, including the agent's own.
-    when: &voter [{value: rejects-as-learner, below: 1}]
+    when: [{value: rejects-as-learner, below: 1}]
     for: 10m
     worsened-by-restart: peer
     summary: "gRPC requests to {member} are failing"
@@ -230,7 +230,8 @@ rules:
   grpc-error-rate-high:
     concern: member
     value: *failure-ratio
-    when: *voter
+    # The ratio stays high for 5 minutes after an outage, so requests must still be failing.
+    when: [{value: rejects-as-learner, below: 1}, {value: {rate: grpc-failures, window: 1m}, above: 0}]
     above: 0.05
     # Longer than the window, so that one burst of errors during an election cannot page.
     for: {page: 6m}

@@ -48,6 +48,15 @@ class EtcdThresholdsTest {
         assertFired("");
     }
 
+    @Test
+    void theErrorsOfAnOutageThatHasEndedAreQuiet() {
+        etcd.run(
+                1800,
+                (member, second) -> requests("Put", "unary", "OK", second)
+                        + requests("Put", "unary", "Unavailable", 5 * Math.min(180, Math.max(0, second - 600))));
+        assertFired("");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "Range, unary, 50, grpc-requests-slow m1",
