@@ -34,7 +34,7 @@ class JavaOptionsIT {
 
     /** The file is invalid, so the agent ends as soon as it has read it. */
     @ParameterizedTest
-    @CsvSource({"'', 240M", "-Xmx300m, 32M"})
+    @CsvSource({"'', 150M", "-Xmx300m, 32M"})
     void aLargeConfigurationGetsALargerInitialHeapUnlessTheUserSetsTheHeap(String options, String initial)
             throws IOException {
         Path file = Files.writeString(directory.resolve("large.yaml"), "- 1234567\n".repeat(6400));
