@@ -47,7 +47,7 @@ final class RecoverCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "MEMBER",
             description =
-                    "Survivors that have their data but cannot respond, such as etcd after a restart without a quorum")
+                    "Survivors that have their data but cannot respond, for example after a restart without a quorum")
     private List<String> intact = new ArrayList<>();
 
     @Option(
@@ -57,7 +57,7 @@ final class RecoverCommand implements Callable<Integer> {
                     "The newest survivor, if the agent cannot tell; without survivors, the member to restore first")
     private @Nullable String from;
 
-    @Option(names = "--lost-dcs", description = "Patroni's configuration store (DCS) has lost its data")
+    @Option(names = "--lost-dcs", description = "The cluster's external configuration store (DCS) has lost its data")
     private boolean lostDcs;
 
     @Option(
