@@ -300,7 +300,7 @@ class IncidentLifecycleTest {
         assertThat(causes(calming)).startsWith("member-stopped");
         committee.fires("round-stall");
         assertThat(news().id()).isEqualTo(opened.id());
-        committee.calms("round-stall", null).begins("escalation");
+        committee.calms("round-stall", null);
         assertThat(news().state()).isEqualTo(IncidentState.RESOLVED);
     }
 

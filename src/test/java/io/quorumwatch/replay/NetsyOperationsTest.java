@@ -79,7 +79,13 @@ class NetsyOperationsTest {
                 .containsSubsequence("restart node-3", "the Elector node-1");
         assertThat(firstCause("rolling-restart-idle", "22:43:20").next())
                 .containsSubsequence("restart node-3", "the Elector node-1");
-        assertThat(firstCause("elector-killed-steps", "22:43:01").next())
+        assertThat(replay("elector-killed-steps")
+                        .incidentAt(second("elector-killed-steps", "22:43:01"))
+                        .causes())
+                .filteredOn(cause -> cause.cause().equals("node-self-degraded") && !cause.recovered())
+                .singleElement()
+                .extracting(RankedCause::next)
+                .asString()
                 .containsSubsequence("Only the Elector is degraded", "write outage", "restart node-3");
     }
 

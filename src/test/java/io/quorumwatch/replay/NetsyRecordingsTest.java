@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.health.restart.RestartAdvice;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -38,10 +39,8 @@ class NetsyRecordingsTest {
         disk-full | 260 | disk-full | node-2 | database or disk is full | Do not delete its database
         elector-kill | 20 | member-stopped | 1 | refuse | start it
         elector-kill | 115 | lead-change-stuck | 2 | drain_completed | restart dev-node-2
-        elector-restart | 60 | node-self-degraded | 3 | elector heartbeat failed | restart dev-node-3
         first-start-sync | 65 | primary-node-count-stale | 1 | enough healthy Replicas | new election
         primary-kill | 72 | member-stopped | 2 | refuse | start it
-        primary-kill | 80 | node-self-degraded | 1,3 | primary heartbeat failed | restart dev-node-3
         replica-restart | 70 | replica-data-gap | 3 | committed_revision=98 | between 85 and 98
         replicas-down | 70 | member-stopped | 2,3 | refuse | Failover is impossible
         rolling-restart | 115 | replica-data-gap | 2,3 | committed_revision=319 | Then restart dev-node-
@@ -60,6 +59,16 @@ class NetsyRecordingsTest {
                 .flatExtracting(Incident::causes)
                 .extracting(RankedCause::cause)
                 .doesNotContain("network-partition", "unknown");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"elector-restart, 60, elector heartbeat failed", "primary-kill, 80, primary heartbeat failed"})
+    void aDegradedNodeRanksBehindItsMissingRecords(String name, int second, String evidence) {
+        List<RankedCause> causes = replay(name).incidentAt(second).causes();
+
+        assertThat(causes).extracting(RankedCause::cause).startsWith("replica-data-gap", "node-self-degraded");
+        assertThat(causes.get(1).supporting()).anyMatch(fact -> fact.contains(evidence));
+        assertThat(causes.get(1).next()).contains("restart dev-node-3");
     }
 
     @ParameterizedTest

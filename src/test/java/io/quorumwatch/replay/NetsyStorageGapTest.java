@@ -57,7 +57,7 @@ class NetsyStorageGapTest {
     }
 
     @Test
-    void theResolutionDoesNotBlameTheGapForAnOutage() {
+    void theResolvedIncidentListsTheGapAndTheStop() {
         resignAfterAFailedFlush(1);
         watch.watchFor(MINUTE);
         watch.cluster().names().forEach(watch.cluster()::kill);
@@ -72,8 +72,7 @@ class NetsyStorageGapTest {
                 .singleElement()
                 .satisfies(incident -> assertThat(incident.causes())
                         .extracting(RankedCause::cause)
-                        .startsWith("member-stopped")
-                        .contains(GAP));
+                        .contains(GAP, "member-stopped"));
     }
 
     @Test

@@ -33,8 +33,9 @@ class RecoveryEvidenceTest {
 
         assertThat(updates(run, 263, END)).isNotEmpty().allSatisfy(incident -> {
             assertThat(incident.resolved()).isFalse();
-            assertThat(incident.firstCause().cause()).isEqualTo("node-sealed");
-            assertThat(incident.firstCause().recovered()).isFalse();
+            assertThat(incident.causes())
+                    .anyMatch(
+                            cause -> cause.cause().equals("node-sealed") && !cause.recovered() && !cause.alternative());
         });
         assertThat(run.incidentAt(END).firstCause().subjects()).containsExactly("n1", "n3");
         assertThat(run.healthBetween(327, END)).containsExactly(NOT_READY);

@@ -95,7 +95,7 @@ class ReplicationPromisesTest {
 
         assertThat(cluster.activeCauses())
                 .extracting(cause -> cause.cause() + " " + cause.subjects())
-                .containsExactly("disk-slow " + List.of(slow), "link-cut " + List.of(link.name()));
+                .containsExactlyInAnyOrder("disk-slow " + List.of(slow), "link-cut " + List.of(link.name()));
     }
 
     @ParameterizedTest

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ranks the causes of one incident, for {@code explain}, the API, labels and metrics. No message depends on it. Pure.
  *
- * <p>Very likely causes and those behind the matching rows come first, then the earlier faults of the incident, then what else the evidence allows. A cause that
+ * <p>Proven and very likely causes come first, in the order of the matching rows, then the other causes of those rows, then the earlier faults of the incident, then what else the evidence allows. A cause that
  * explains no further condition is only an alternative.
  */
 public final class CauseRanking {
@@ -59,7 +59,11 @@ public final class CauseRanking {
             @Nullable Verdict outage,
             Map<String, String> notReady,
             Instant now) {
-        List<Candidate> present = proposal.candidates().stream()
+        List<Candidate> past = earlier.recall(proposal, now);
+        List<Candidate> current = proposal.candidates().stream()
+                .filter(each -> !earlier.isAftermath(each, proposal, now))
+                .toList();
+        List<Candidate> present = current.stream()
                 .filter(each -> each.phase() == Phase.PRESENT && !each.basis().isProvisional())
                 .filter(each -> !isSymptom(each, proposal))
                 .toList();
@@ -69,9 +73,8 @@ public final class CauseRanking {
                 .toList();
         Stream<Candidate> first = Stream.concat(
                         ofRows.stream(), present.stream().filter(CauseRanking::isVeryLikely))
-                .sorted(Comparator.comparing(each -> !isVeryLikely(each)));
-        List<Candidate> past = earlier.recall(proposal, now);
-        Stream<Candidate> others = proposal.candidates().stream()
+                .sorted(Comparator.comparing(each -> each.basis() != Basis.PROOF && !isVeryLikely(each)));
+        Stream<Candidate> others = current.stream()
                 .sorted(Comparator.comparing(Candidate::phase)
                         .thenComparing(Candidate::basis)
                         .thenComparing(Candidate::likelihood, Comparator.reverseOrder())
@@ -79,25 +82,35 @@ public final class CauseRanking {
                                 each -> file.runbook().position(each.id().cause()))
                         .thenComparing(each -> String.valueOf(each.id().subject())));
         List<Entry> entries = new ArrayList<>();
-        Stream.of(first, past.stream(), others)
-                .flatMap(causes -> causes)
-                .forEach(each -> add(entries, each, ofRows.contains(each) || past.contains(each)));
+        first.forEach(each -> add(entries, each, ofRows.contains(each)));
+        past.stream()
+                .filter(each -> !each.basis().isProvisional())
+                .forEach(each -> add(entries, each, earlier.counts(each)));
+        Stream.concat(others, past.stream()).forEach(each -> add(entries, each, false));
         List<Verdict> unexplained = unexplained(entries, proposal.firing());
-        if (!unexplained.isEmpty() || (entries.isEmpty() && outage == null)) {
+        if (!unexplained.isEmpty()) {
             entries.add(new Entry(UnknownCause.of(file, unexplained, now), unexplained, false));
+        } else if (entries.isEmpty() && outage == null) {
+            entries.add(new Entry(previous(now), List.of(), false));
         }
+        entries.sort(order());
         if (outage != null) {
             explainOutage(entries, outage, notReady);
+            entries.sort(order());
         }
-        entries.sort(Comparator.comparing(Entry::alternative)
+        entries.stream().filter(entry -> !entry.alternative()).forEach(entry -> earlier.remember(entry.cause(), now));
+        ranked = entries;
+        return entries;
+    }
+
+    /** The cause of the most severe condition is first, and faults that have ended follow those that have not. */
+    private Comparator<Entry> order() {
+        return Comparator.comparing(Entry::alternative)
                 .thenComparing(entry ->
                         entry.cause().phase() == Phase.ENDED || entry.cause().is(Condition.OUTAGES_REPEATED.key()))
                 .thenComparingInt(entry -> -graph.weight(entry.leads().stream()
                         .filter(verdict -> !verdict.recovering())
-                        .toList())));
-        entries.stream().filter(entry -> !entry.alternative()).forEach(entry -> earlier.remember(entry.cause(), now));
-        ranked = entries;
-        return entries;
+                        .toList()));
     }
 
     /** A row may lead with a symptom, such as failing requests or the risk that a former leader poses, which is no cause of its own. */
@@ -108,8 +121,11 @@ public final class CauseRanking {
         return cause.restatesCondition()
                 && !cause.is(Condition.CRASH_LOOP.key())
                 && proposal.candidates().stream()
-                        .filter(other ->
-                                other.basis() == Basis.PROOF && !other.id().equals(cause.id()))
+                        .filter(other -> !other.id().equals(cause.id()))
+                        .filter(other -> other.basis() == Basis.PROOF
+                                || (!cause.isProven()
+                                        && other.basis() == Basis.INFERENCE
+                                        && other.id().isOnSameMember(cause.id())))
                         .anyMatch(other -> other.explained().containsAll(cause.explained()));
     }
 
@@ -166,13 +182,19 @@ public final class CauseRanking {
     /** The causes of the incident once it is resolved, that of its most severe condition first; never none. */
     public List<Entry> conclude(Instant now) {
         List<Candidate> causes = earlier.all();
-        Candidate fallback = ranked.isEmpty()
-                ? UnknownCause.of(file, List.of(), now)
-                : ranked.get(0).cause();
-        return (causes.isEmpty() ? List.of(fallback) : causes)
+        return (causes.isEmpty() ? List.of(previous(now)) : causes)
                 .stream()
                         .map(each ->
                                 new Entry(each.in(Phase.ENDED, each.evidence(), each.explained()), List.of(), false))
                         .toList();
+    }
+
+    /** The cause that ranked first last time, for the moments at which the evidence shows none. */
+    private Candidate previous(Instant now) {
+        if (ranked.isEmpty()) {
+            return UnknownCause.of(file, List.of(), now);
+        }
+        Candidate cause = ranked.get(0).cause();
+        return cause.in(cause.phase() == Phase.ENDED ? Phase.ENDED : Phase.UNCONFIRMED, cause.evidence(), List.of());
     }
 }

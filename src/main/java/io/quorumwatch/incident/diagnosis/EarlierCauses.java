@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -19,13 +20,14 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The faults of one incident, which stay among its causes when their evidence has gone. A guess stays only if it has lasted. */
+/** The faults of one incident, which stay among its causes when their evidence has gone. A brief guess stays only while it explains a condition. */
 public final class EarlierCauses {
 
     /** How long a symptom or a guess must last to count. It is a little less than a first warning waits. */
@@ -36,13 +38,18 @@ public final class EarlierCauses {
     /** @param cause with the best evidence that it has had, and all conditions that it has explained */
     private record Seen(Candidate cause, Instant first, Instant last, boolean ended) {
         boolean counts() {
-            return cause.isProven() || cause.reach().happenedAt() != null || !last.isBefore(first.plus(CONFIRMATION));
+            return cause.isProven()
+                    || (cause.basis() == Basis.INFERENCE
+                            && (cause.reach().happenedAt() != null || !last.isBefore(first.plus(CONFIRMATION))));
         }
     }
 
     private final CaseFile file;
     private final CauseGraph graph;
     private final Map<CauseId, Seen> seen = new LinkedHashMap<>();
+
+    /** Since when the evidence has shown each current candidate without a break. */
+    private final Map<CauseId, Instant> shownSince = new HashMap<>();
 
     EarlierCauses(CaseFile file) {
         this.file = file;
@@ -93,7 +100,7 @@ public final class EarlierCauses {
 
     /** A better explanation of the same member's fault replaces a guess. A stop or a restart may only be the repair. */
     void remember(Candidate cause, Instant now) {
-        boolean named = !cause.basis().isProvisional()
+        boolean named = (!cause.basis().isProvisional() || cause.basis() == Basis.POSSIBILITY)
                 && !cause.reach().tentative()
                 && !cause.is(Cause.PLANNED_WORK)
                 && !cause.explained().isEmpty();
@@ -102,13 +109,13 @@ public final class EarlierCauses {
         }
         boolean mayBeRepair = cause.is(Cause.MEMBER_STOPPED) || cause.is(Cause.MEMBER_RESTARTED);
         seen.values()
-                .removeIf(each -> cause.isProven()
+                .removeIf(each -> (cause.isProven() || !each.counts())
                         && !mayBeRepair
                         && !each.cause().isProven()
                         && !each.cause().id().equals(cause.id())
                         && each.cause().id().isOnSameMember(cause.id()));
         Seen before = seen.get(cause.id());
-        Candidate best = before != null && before.cause().isProven() && !cause.isProven() ? before.cause() : cause;
+        Candidate best = before != null && before.cause().basis().compareTo(cause.basis()) < 0 ? before.cause() : cause;
         Map<Topic, Verdict> explained = new LinkedHashMap<>();
         Stream.concat(before == null ? Stream.empty() : before.cause().explained().stream(), cause.explained().stream())
                 .forEach(verdict -> explained.merge(
@@ -119,14 +126,23 @@ public final class EarlierCauses {
                 cause.id(),
                 new Seen(
                         best.in(Phase.PRESENT, best.evidence(), List.copyOf(explained.values())),
-                        before == null ? now : before.first(),
+                        before != null && before.counts() ? before.first() : shownSince.getOrDefault(cause.id(), now),
                         now,
                         false));
     }
 
-    /** Returns the faults that the evidence no longer shows, each with the conditions that it has left behind. Refuted ones are dropped. */
+    /**
+     * Returns the faults that the evidence no longer shows, each with the conditions that it has left behind. Of those that may go on, the
+     * longest is first. Refuted ones are dropped.
+     */
     List<Candidate> recall(Proposal proposal, Instant now) {
-        seen.values().removeIf(each -> !isShown(each, proposal) && (!each.counts() || isRefuted(each, proposal)));
+        shownSince.keySet().removeIf(id -> proposal.candidate(id) == null);
+        proposal.candidates().forEach(each -> shownSince.putIfAbsent(each.id(), now));
+        seen.values()
+                .removeIf(each -> !isShown(each, proposal)
+                        && (isRefuted(each, proposal)
+                                || (!each.counts()
+                                        && leftBehind(each, proposal, now).isEmpty())));
         seen.replaceAll((id, each) -> new Seen(
                 each.cause(),
                 each.first(),
@@ -134,8 +150,63 @@ public final class EarlierCauses {
                 each.ended() || (!isShown(each, proposal) && serves(each.cause(), now))));
         return ordered()
                 .filter(each -> !isShown(each, proposal))
+                .sorted(Comparator.comparing((Seen each) ->
+                                each.ended() ? Duration.ZERO : Duration.between(each.first(), each.last()))
+                        .reversed())
                 .map(each -> recalled(each, proposal, now))
                 .toList();
+    }
+
+    /**
+     * Whether the candidate may only reflect a known fault or the recovery from it, which looks like other faults for a moment. A restart
+     * is the repair of its member's fault. Any other guess counts once it has lasted.
+     */
+    boolean isAftermath(Candidate cause, Proposal proposal, Instant now) {
+        if (cause.isProven() || cause.is(Cause.PLANNED_WORK) || counts(cause)) {
+            return false;
+        }
+        List<Seen> others = seen.values().stream()
+                .filter(each -> !each.cause().id().equals(cause.id()))
+                .filter(each ->
+                        !each.cause().basis().isProvisional() || cause.reach().tentative())
+                .toList();
+        List<Seen> past =
+                others.stream().filter(each -> !isShown(each, proposal)).toList();
+        if (cause.is(Cause.MEMBER_RESTARTED)
+                && past.stream().anyMatch(each -> each.cause().id().isOnSameMember(cause.id()))) {
+            return true;
+        }
+        if (cause.basis() != Basis.INFERENCE || isMeasurement(cause)) {
+            return explainAll(past, cause, proposal, now);
+        }
+        List<Seen> lasting = others.stream()
+                .filter(each -> (each.counts() || cause.reach().tentative())
+                        && !each.cause().is(cause.id().cause()))
+                .filter(each -> past.contains(each) || !each.cause().isProven())
+                .toList();
+        return now.isBefore(shownSince.getOrDefault(cause.id(), now).plus(CONFIRMATION))
+                && explainAll(lasting, cause, proposal, now);
+    }
+
+    /** A pending condition that only suggests its cause is a measurement over a window, which an earlier fault leaves high. */
+    private boolean isMeasurement(Candidate cause) {
+        CauseSpec spec = file.runbook().cause(cause.id().cause());
+        return cause.reach().tentative()
+                && (spec == null || spec.when().isEmpty() || spec.likelihood() != Likelihood.VERY_LIKELY);
+    }
+
+    /** Whether the cause is a fault of the incident, and not only a brief guess. */
+    boolean counts(Candidate cause) {
+        Seen known = seen.get(cause.id());
+        return known != null && known.counts();
+    }
+
+    private boolean explainAll(List<Seen> faults, Candidate cause, Proposal proposal, Instant now) {
+        return !faults.isEmpty()
+                && faults.stream()
+                        .flatMap(each -> leftBehind(each, proposal, now).stream())
+                        .toList()
+                        .containsAll(cause.explained());
     }
 
     /** All faults that count, that of the most severe condition first. */
@@ -152,26 +223,46 @@ public final class EarlierCauses {
                                         && other.isOnSameMember(each.cause().id())))
                 .sorted(Comparator.comparingInt(
                                 (Seen each) -> -graph.weight(each.cause().explained()))
+                        .thenComparing(this::followsAnother)
                         .thenComparingInt(each ->
                                 file.runbook().position(each.cause().id().cause())));
     }
 
+    /** Whether its member had an earlier fault, of which this may be the repair or a consequence. */
+    private boolean followsAnother(Seen fault) {
+        return seen.values().stream()
+                .anyMatch(other -> other.first().isBefore(fault.first())
+                        && other.cause().id().isOnSameMember(fault.cause().id()));
+    }
+
     private Candidate recalled(Seen fault, Proposal proposal, Instant now) {
         Candidate cause = fault.cause();
-        Instant horizon = fault.ended() ? fault.last().plus(MissingEdges.BONDS_AGAIN) : Instant.MAX;
-        List<Verdict> leftBehind = proposal.firing().stream()
-                .filter(verdict -> verdict.since().isBefore(horizon))
-                .filter(verdict -> graph.explains(cause.id().cause(), cause.id().subject(), verdict, now))
-                .toList();
         Hypothesis hypothesis = proposal.hypothesis(cause.id());
         Evidence evidence =
                 hypothesis == null ? cause.evidence() : cause.evidence().plus(Evidence.lacking(hypothesis));
-        return cause.in(fault.ended() ? Phase.ENDED : Phase.UNCONFIRMED, evidence.inThePast(), leftBehind);
+        Candidate recalled = cause.in(
+                fault.ended() ? Phase.ENDED : Phase.UNCONFIRMED,
+                evidence.inThePast(),
+                leftBehind(fault, proposal, now));
+        Candidate repair = proposal.candidate(
+                new CauseId(Cause.MEMBER_RESTARTED, cause.id().subject()));
+        return repair == null || repair.isProven() ? recalled : recalled.plus(repair);
+    }
+
+    private List<Verdict> leftBehind(Seen fault, Proposal proposal, Instant now) {
+        CauseId id = fault.cause().id();
+        Instant horizon = fault.ended() ? fault.last().plus(MissingEdges.BONDS_AGAIN) : Instant.MAX;
+        return proposal.firing().stream()
+                .filter(verdict -> verdict.since().isBefore(horizon))
+                .filter(verdict -> graph.explains(id.cause(), id.subject(), verdict, now))
+                .toList();
     }
 
     private static boolean isShown(Seen fault, Proposal proposal) {
         Candidate shown = proposal.candidate(fault.cause().id());
-        return shown != null && shown.phase() == Phase.PRESENT && !shown.basis().isProvisional();
+        return shown != null
+                && shown.phase() == Phase.PRESENT
+                && (!shown.basis().isProvisional() || fault.cause().basis().isProvisional());
     }
 
     /** The evidence for it still holds, but so does something that rules it out. */
@@ -180,8 +271,14 @@ public final class EarlierCauses {
         return !fault.ended() && hypothesis != null && hypothesis.ruledOut() && !hypothesis.isNotSo();
     }
 
-    /** A fault has ended only when its member, or else its cluster, has served again. */
+    /** A fault has ended only when its member, or else its cluster, has served again, and a network fault when entries flow again. */
     private boolean serves(Candidate cause, Instant now) {
+        if (cause.reach().inNetwork()
+                && file.history().group().stream()
+                        .anyMatch(each ->
+                                each.observed().up() && each.replication().awaitsEntries())) {
+            return false;
+        }
         MemberCase member = file.member(cause.id().subject());
         if (member == null) {
             return !file.state().service(now).fails();

@@ -28,7 +28,7 @@ class FirstCauseTest {
     @CsvSource(delimiter = '|', textBlock = """
             recordings/zookeeper/standalone     | zk-1 | Stop zk-1;keep a copy;`server.N` lines
             recordings/consul/own-cluster            | m1   | stop it;keep a copy;Do not join it
-            recordings/patroni/promoted-by-hand | m2   | leader lock;Stop the other primary;copy its data directory
+            recordings/patroni/promoted-by-hand | m2   | leader lock;Stop PostgreSQL on the other primary;copy its data directory
             """)
     void aSplitBrainIsNamedPagesAndEndsWithItsRepair(String recording, String side, String phrases) {
         Replayed replayed = Replayed.of(recording);

@@ -38,9 +38,9 @@ class ServiceCausesTest {
             consul/leader-disk-hangs      | 60  | disk-stalled          | disk of m0
             nomad/leader-disk-hangs       | 50  | disk-stalled          | disk of m1
             vault/leader-disk-hangs       | 70  | requests-stuck        | disk of vault-3
-            vault/backend-hangs           | 70  | member-frozen         | Check the storage backend first
+            vault/backend-hangs           | 70  | storage-failing       | storage
             zookeeper/leader-disk-hangs   | 70  | disk-stalled          | Do not restart other servers
-            zookeeper/all-standalone      | 110 | split-brain           | choose whose data to keep
+            zookeeper/all-standalone      | 110 | split-brain           | writes can be kept
             patroni/pre-promote-hangs     | 70  | promotion-stuck       | pre_promote
             patroni/disks-full            | 50  | disk-full             | No space left on device
             patroni/write-check           | 85  | network-partition     | receiving process hangs
