@@ -113,7 +113,7 @@ final class MemberEvents {
                 .flatMap(each -> each.events().stream().map(event -> new Seen(event, each.id())))
                 .sorted(Comparator.comparing((Seen seen) -> seen.event().at()).thenComparing(Seen::observation))
                 .forEachOrdered(seen -> {
-                    // Elections follow one another, whoever wins them.
+                    // Elections repeat, regardless of which member wins.
                     String key = seen.event().kind() == Kind.ELECTED
                             ? ""
                             : seen.event().member();
