@@ -33,6 +33,7 @@ final class CostMeasure implements Measure {
         List<Row> rows = new ArrayList<>();
         try (ManyTargets targets = ManyTargets.startSmall(ManyTargets.scaled(effort.pick(2_000, 20)))) {
             String configuration = targets.configuration(INTERVAL);
+            warmUp(configuration, effort.pick(Duration.ofSeconds(20), Duration.ZERO));
             Run single = run("Agent", new MeasuredAgent(configuration), targets, window, rows);
             Run fleet = run("Fleet of one", new MeasuredAgent(configuration + fleetOfOne()), targets, window, rows);
             double prometheus = LargeFleetMeasure.measurePrometheus(
@@ -58,6 +59,14 @@ final class CostMeasure implements Measure {
             }
         }
         return rows;
+    }
+
+    /** The mocks share the CPUs, and are slow until their code is compiled. That would count against the first program. */
+    private static void warmUp(String configuration, Duration duration) {
+        try (MeasuredAgent agent = new MeasuredAgent(configuration)) {
+            agent.awaitReady();
+            Passage.of(duration);
+        }
     }
 
     private static @Nullable Path baseline() {
