@@ -27,6 +27,12 @@ final class Outbox {
     /** A resolution that the receiver keeps rejecting is dropped after this long. */
     static final Duration RETRY_RESOLVED_FOR = Duration.ofDays(1);
 
+    /**
+     * What a standby agent adds to its delay for an update. If replication has merged two changes, an update can be due here while the first
+     * agent still {@linkplain NewsRule#GATHERING gathers} it. That takes as long as the delay, so both would send at once.
+     */
+    private static final Duration UPDATE_ALLOWANCE = Duration.ofSeconds(5);
+
     private static final int MAX_BATCH = 64;
 
     /** A message that may have caused this many failures in a row lets the others go first, and takes turns with its like. */
@@ -155,8 +161,14 @@ final class Outbox {
         long since = Objects.requireNonNullElse(delivery.standbySinceNanos, shared.nanos());
         delivery.standbySinceNanos = since;
         String cluster = delivery.alert.cluster();
-        return shared.nanos() - since >= shared.gate().standbyDelay(cluster).toNanos()
+        return shared.nanos() - since >= standbyDelay(delivery).toNanos()
                 && !shared.gate().awaitsReceipts(cluster);
+    }
+
+    private Duration standbyDelay(Delivery delivery) {
+        Duration delay = shared.gate().standbyDelay(delivery.alert.cluster());
+        boolean update = delivery.opened && !delivery.alert.resolved();
+        return update && !delay.isZero() ? delay.plus(UPDATE_ALLOWANCE) : delay;
     }
 
     private boolean isSentByEveryAgent(Delivery delivery) {

@@ -1,0 +1,32 @@
+package io.quorumwatch.notify;
+
+import static io.quorumwatch.notify.Trouble.OUTAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Severity;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Replication can merge two changes of an incident, so the agents of a fleet may disagree on when an update is due. */
+class StandbyTest {
+
+    private static final IncidentCondition CRITICAL = Trouble.firing("quorum-lost", Severity.CRITICAL);
+
+    private final Simulation world = new Simulation(2, "kv");
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5})
+    void anUpdateThatTheFirstAgentStillGathersIsSentOnce(int secondsApart) {
+        world.fire("kv", OUTAGE);
+        world.settle();
+        SimulatedAgent standby = world.agents.remove(1);
+        world.fire("kv", CRITICAL);
+        world.agents.add(standby);
+        world.advance(secondsApart);
+        world.diagnose("kv", Trouble.cause("disk-stalled", "check the disk"), CRITICAL);
+        world.advance(60);
+
+        assertThat(world.webhook.news()).containsExactly("kv critical", "kv critical");
+    }
+}
