@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ranks the causes of one incident, for {@code explain}, the API, labels and metrics. No message depends on it. Pure.
  *
- * <p>Proven and very likely causes come first, in the order of the matching rows, then the other causes of those rows, then the earlier faults of the incident, then what else the evidence allows. A cause that
- * explains no further condition is only an alternative.
+ * <p>Proven and very likely causes come first, in the order of the matching rows, then the other causes of those rows, then the earlier faults of
+ * the incident, then what else the evidence allows. A cause that explains no further condition is only an alternative.
  */
 public final class CauseRanking {
 
@@ -34,7 +34,7 @@ public final class CauseRanking {
     private final CaseFile file;
     private final CauseGraph graph;
     private final EarlierCauses earlier;
-    private List<Entry> ranked = List.of();
+    private @Nullable Candidate leading;
 
     public CauseRanking(CaseFile file) {
         this.file = file;
@@ -99,7 +99,7 @@ public final class CauseRanking {
             entries.sort(order());
         }
         entries.stream().filter(entry -> !entry.alternative()).forEach(entry -> earlier.remember(entry.cause(), now));
-        ranked = entries;
+        leading = entries.get(0).cause();
         return entries;
     }
 
@@ -191,10 +191,10 @@ public final class CauseRanking {
 
     /** The cause that ranked first last time, for the moments at which the evidence shows none. */
     private Candidate previous(Instant now) {
-        if (ranked.isEmpty()) {
+        Candidate cause = leading;
+        if (cause == null) {
             return UnknownCause.of(file, List.of(), now);
         }
-        Candidate cause = ranked.get(0).cause();
         return cause.in(cause.phase() == Phase.ENDED ? Phase.ENDED : Phase.UNCONFIRMED, cause.evidence(), List.of());
     }
 }
