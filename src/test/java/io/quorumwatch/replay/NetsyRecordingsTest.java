@@ -62,13 +62,19 @@ class NetsyRecordingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"elector-restart, 60, elector heartbeat failed", "primary-kill, 80, primary heartbeat failed"})
-    void aDegradedNodeRanksBehindItsMissingRecords(String name, int second, String evidence) {
+    @CsvSource({"elector-restart, 60, 3, elector heartbeat failed", "primary-kill, 80, 1 3, primary heartbeat failed"})
+    void aDegradedNodeRanksBehindItsMissingRecords(String name, int second, String nodes, String evidence) {
         List<RankedCause> causes = replay(name).incidentAt(second).causes();
 
         assertThat(causes).extracting(RankedCause::cause).startsWith("replica-data-gap", "node-self-degraded");
         assertThat(causes.get(1).supporting()).anyMatch(fact -> fact.contains(evidence));
+        assertThat(String.join(" ", causes.get(1).subjects()).replace("dev-node-", ""))
+                .isEqualTo(nodes);
         assertThat(causes.get(1).next()).contains("restart dev-node-3");
+        assertThat(replay(name).incidents())
+                .flatExtracting(Incident::causes)
+                .extracting(RankedCause::cause)
+                .doesNotContain("network-partition", "unknown");
     }
 
     @ParameterizedTest

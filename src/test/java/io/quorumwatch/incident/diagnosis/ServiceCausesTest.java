@@ -38,7 +38,7 @@ class ServiceCausesTest {
             consul/leader-disk-hangs      | 60  | disk-stalled          | disk of m0
             nomad/leader-disk-hangs       | 50  | disk-stalled          | disk of m1
             vault/leader-disk-hangs       | 70  | requests-stuck        | disk of vault-3
-            vault/backend-hangs           | 70  | storage-failing       | storage
+            vault/backend-hangs           | 70  | storage-failing       | Check the backend in the `storage` stanza of v1
             zookeeper/leader-disk-hangs   | 70  | disk-stalled          | Do not restart other servers
             zookeeper/all-standalone      | 110 | split-brain           | writes can be kept
             patroni/pre-promote-hangs     | 70  | promotion-stuck       | pre_promote
