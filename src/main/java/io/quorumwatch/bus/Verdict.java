@@ -136,4 +136,15 @@ public record Verdict(
     public boolean firing() {
         return state == VerdictState.FIRING;
     }
+
+    /** Returns this verdict with another severity. */
+    public Verdict withSeverity(Severity other) {
+        return new Verdict(watched, concern, condition, subject, state, previous, other, at, since, reason, evidence);
+    }
+
+    /** Returns this verdict with another start. */
+    public Verdict withSince(Instant start) {
+        return new Verdict(
+                watched, concern, condition, subject, state, previous, severity, at, start, reason, evidence);
+    }
 }

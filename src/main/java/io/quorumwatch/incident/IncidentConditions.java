@@ -103,7 +103,7 @@ final class IncidentConditions {
         Duration confirmation = outage != null && !outage.firing() ? file.plan().tellsAfter() : Duration.ZERO;
         Set<Topic> active = new HashSet<>();
         for (Verdict reported : firing) {
-            Verdict verdict = awaitsService(reported, now) ? asWarning(reported) : reported;
+            Verdict verdict = awaitsService(reported, now) ? reported.withSeverity(Severity.WARNING) : reported;
             boolean returned = history.fired(verdict.topic());
 
             ConditionState state =
@@ -159,21 +159,6 @@ final class IncidentConditions {
         return !paging
                 && Condition.PARTITION.isOf(verdict)
                 && verdict.severity().pages();
-    }
-
-    private static Verdict asWarning(Verdict page) {
-        return new Verdict(
-                page.watched(),
-                page.concern(),
-                page.condition(),
-                page.subject(),
-                page.state(),
-                page.previous(),
-                Severity.WARNING,
-                page.at(),
-                page.since(),
-                page.reason(),
-                page.evidence());
     }
 
     /** A lagging agent may never get to clear the lost links and quorum of an outage. The return of service shows their recovery. */

@@ -111,24 +111,9 @@ final class StandingChores {
     List<Verdict> timed(List<Verdict> active) {
         return active.stream()
                 .map(each -> CHORES.contains(each.condition())
-                        ? since(each, Instants.later(each.since(), historySince))
+                        ? each.withSince(Instants.later(each.since(), historySince))
                         : each)
                 .toList();
-    }
-
-    private static Verdict since(Verdict verdict, Instant since) {
-        return new Verdict(
-                verdict.watched(),
-                verdict.concern(),
-                verdict.condition(),
-                verdict.subject(),
-                verdict.state(),
-                verdict.previous(),
-                verdict.severity(),
-                verdict.at(),
-                since,
-                verdict.reason(),
-                verdict.evidence());
     }
 
     /** The causes that have ended with the fault; never empty. */
