@@ -60,8 +60,9 @@ public final class CauseRanking {
             Map<String, String> notReady,
             Instant now) {
         List<Candidate> past = earlier.recall(proposal, now);
+        Aftermath aftermath = new Aftermath(file.runbook(), earlier, proposal, now);
         List<Candidate> current = proposal.candidates().stream()
-                .filter(each -> !earlier.isAftermath(each, proposal, now))
+                .filter(each -> !aftermath.includes(each))
                 .toList();
         List<Candidate> present = current.stream()
                 .filter(each -> each.phase() == Phase.PRESENT && !each.basis().isProvisional())

@@ -5,12 +5,10 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.desk.evidence.MissingEdges;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
@@ -18,6 +16,7 @@ import io.quorumwatch.state.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,18 +34,9 @@ public final class EarlierCauses {
 
     private static final int MAX_CAUSES = 256;
 
-    /** @param cause with the best evidence that it has had, and all conditions that it has explained */
-    private record Seen(Candidate cause, Instant first, Instant last, boolean ended) {
-        boolean counts() {
-            return cause.isProven()
-                    || (cause.basis() == Basis.INFERENCE
-                            && (cause.reach().happenedAt() != null || !last.isBefore(first.plus(CONFIRMATION))));
-        }
-    }
-
     private final CaseFile file;
     private final CauseGraph graph;
-    private final Map<CauseId, Seen> seen = new LinkedHashMap<>();
+    private final Map<CauseId, SeenFault> seen = new LinkedHashMap<>();
 
     /** Since when the evidence has shown each current candidate without a break. */
     private final Map<CauseId, Instant> shownSince = new HashMap<>();
@@ -77,7 +67,7 @@ public final class EarlierCauses {
                                 .filter(verdict -> cause.explains().contains(verdict.condition()))
                                 .toList(),
                         Hypothesis.Reach.ALL);
-                seen.put(candidate.id(), new Seen(candidate, now.minus(CONFIRMATION), now, cause.recovered()));
+                seen.put(candidate.id(), new SeenFault(candidate, now.minus(CONFIRMATION), now, cause.recovered()));
             }
         }
     }
@@ -114,7 +104,7 @@ public final class EarlierCauses {
                         && !each.cause().isProven()
                         && !each.cause().id().equals(cause.id())
                         && each.cause().id().isOnSameMember(cause.id()));
-        Seen before = seen.get(cause.id());
+        SeenFault before = seen.get(cause.id());
         Candidate best = before != null && before.cause().basis().compareTo(cause.basis()) < 0 ? before.cause() : cause;
         Map<Topic, Verdict> explained = new LinkedHashMap<>();
         Stream.concat(before == null ? Stream.empty() : before.cause().explained().stream(), cause.explained().stream())
@@ -124,9 +114,9 @@ public final class EarlierCauses {
                         (one, other) -> graph.weight(other) > graph.weight(one) ? other : one));
         seen.put(
                 cause.id(),
-                new Seen(
+                new SeenFault(
                         best.in(Phase.PRESENT, best.evidence(), List.copyOf(explained.values())),
-                        before != null && before.counts() ? before.first() : shownSince.getOrDefault(cause.id(), now),
+                        before != null && before.counts() ? before.first() : shownSince(cause, now),
                         now,
                         false));
     }
@@ -139,136 +129,72 @@ public final class EarlierCauses {
         shownSince.keySet().removeIf(id -> proposal.candidate(id) == null);
         proposal.candidates().forEach(each -> shownSince.putIfAbsent(each.id(), now));
         seen.values()
-                .removeIf(each -> !isShown(each, proposal)
-                        && (isRefuted(each, proposal)
-                                || (!each.counts()
-                                        && leftBehind(each, proposal, now).isEmpty())));
-        seen.replaceAll((id, each) -> new Seen(
+                .removeIf(each -> !each.isShownBy(proposal)
+                        && (each.isRefutedBy(proposal)
+                                || (!each.counts() && each.leftBehind(proposal).isEmpty())));
+        seen.replaceAll((id, each) -> new SeenFault(
                 each.cause(),
                 each.first(),
                 each.last(),
-                each.ended() || (!isShown(each, proposal) && serves(each.cause(), now))));
+                each.ended() || (!each.isShownBy(proposal) && serves(each.cause(), now))));
         return ordered()
-                .filter(each -> !isShown(each, proposal))
-                .sorted(Comparator.comparing((Seen each) ->
+                .filter(each -> !each.isShownBy(proposal))
+                .sorted(Comparator.comparing((SeenFault each) ->
                                 each.ended() ? Duration.ZERO : Duration.between(each.first(), each.last()))
                         .reversed())
-                .map(each -> recalled(each, proposal, now))
+                .map(each -> recalled(each, proposal))
                 .toList();
     }
 
-    /**
-     * Whether the candidate may only reflect a known fault or the recovery from it, which looks like other faults for a moment. A restart
-     * is the repair of its member's fault. Any other guess counts once it has lasted.
-     */
-    boolean isAftermath(Candidate cause, Proposal proposal, Instant now) {
-        if (cause.isProven() || cause.is(Cause.PLANNED_WORK) || counts(cause)) {
-            return false;
-        }
-        List<Seen> others = seen.values().stream()
-                .filter(each -> !each.cause().id().equals(cause.id()))
-                .filter(each ->
-                        !each.cause().basis().isProvisional() || cause.reach().tentative())
-                .toList();
-        List<Seen> past =
-                others.stream().filter(each -> !isShown(each, proposal)).toList();
-        if (cause.is(Cause.MEMBER_RESTARTED)
-                && past.stream().anyMatch(each -> each.cause().id().isOnSameMember(cause.id()))) {
-            return true;
-        }
-        if (cause.basis() != Basis.INFERENCE || isMeasurement(cause)) {
-            return explainAll(past, cause, proposal, now);
-        }
-        List<Seen> lasting = others.stream()
-                .filter(each -> (each.counts() || cause.reach().tentative())
-                        && !each.cause().is(cause.id().cause()))
-                .filter(each -> past.contains(each) || !each.cause().isProven())
-                .toList();
-        return now.isBefore(shownSince.getOrDefault(cause.id(), now).plus(CONFIRMATION))
-                && explainAll(lasting, cause, proposal, now);
+    Collection<SeenFault> faults() {
+        return seen.values();
     }
 
-    /** A pending condition that only suggests its cause is a measurement over a window, which an earlier fault leaves high. */
-    private boolean isMeasurement(Candidate cause) {
-        CauseSpec spec = file.runbook().cause(cause.id().cause());
-        return cause.reach().tentative()
-                && (spec == null || spec.when().isEmpty() || spec.likelihood() != Likelihood.VERY_LIKELY);
+    Instant shownSince(Candidate cause, Instant now) {
+        return shownSince.getOrDefault(cause.id(), now);
     }
 
-    /** Whether the cause is a fault of the incident, and not only a brief guess. */
     boolean counts(Candidate cause) {
-        Seen known = seen.get(cause.id());
+        SeenFault known = seen.get(cause.id());
         return known != null && known.counts();
-    }
-
-    private boolean explainAll(List<Seen> faults, Candidate cause, Proposal proposal, Instant now) {
-        return !faults.isEmpty()
-                && faults.stream()
-                        .flatMap(each -> leftBehind(each, proposal, now).stream())
-                        .toList()
-                        .containsAll(cause.explained());
     }
 
     /** All faults that count, that of the most severe condition first. */
     List<Candidate> all() {
-        return ordered().filter(Seen::counts).map(Seen::cause).toList();
+        return ordered().filter(SeenFault::counts).map(SeenFault::cause).toList();
     }
 
     /** A restart is the repair of an earlier fault of its member, and no fault of its own. */
-    private Stream<Seen> ordered() {
+    private Stream<SeenFault> ordered() {
         return seen.values().stream()
                 .filter(each -> !each.cause().is(Cause.MEMBER_RESTARTED)
                         || seen.keySet().stream()
                                 .noneMatch(other -> !other.equals(each.cause().id())
                                         && other.isOnSameMember(each.cause().id())))
                 .sorted(Comparator.comparingInt(
-                                (Seen each) -> -graph.weight(each.cause().explained()))
+                                (SeenFault each) -> -graph.weight(each.cause().explained()))
                         .thenComparing(this::followsAnother)
                         .thenComparingInt(each ->
                                 file.runbook().position(each.cause().id().cause())));
     }
 
     /** Whether its member had an earlier fault, of which this may be the repair or a consequence. */
-    private boolean followsAnother(Seen fault) {
+    private boolean followsAnother(SeenFault fault) {
         return seen.values().stream()
                 .anyMatch(other -> other.first().isBefore(fault.first())
                         && other.cause().id().isOnSameMember(fault.cause().id()));
     }
 
-    private Candidate recalled(Seen fault, Proposal proposal, Instant now) {
+    private static Candidate recalled(SeenFault fault, Proposal proposal) {
         Candidate cause = fault.cause();
         Hypothesis hypothesis = proposal.hypothesis(cause.id());
         Evidence evidence =
                 hypothesis == null ? cause.evidence() : cause.evidence().plus(Evidence.lacking(hypothesis));
         Candidate recalled = cause.in(
-                fault.ended() ? Phase.ENDED : Phase.UNCONFIRMED,
-                evidence.inThePast(),
-                leftBehind(fault, proposal, now));
+                fault.ended() ? Phase.ENDED : Phase.UNCONFIRMED, evidence.inThePast(), fault.leftBehind(proposal));
         Candidate repair = proposal.candidate(
                 new CauseId(Cause.MEMBER_RESTARTED, cause.id().subject()));
         return repair == null || repair.isProven() ? recalled : recalled.plus(repair);
-    }
-
-    private List<Verdict> leftBehind(Seen fault, Proposal proposal, Instant now) {
-        CauseId id = fault.cause().id();
-        Instant horizon = fault.ended() ? fault.last().plus(MissingEdges.BONDS_AGAIN) : Instant.MAX;
-        return proposal.firing().stream()
-                .filter(verdict -> verdict.since().isBefore(horizon))
-                .filter(verdict -> graph.explains(id.cause(), id.subject(), verdict, now))
-                .toList();
-    }
-
-    private static boolean isShown(Seen fault, Proposal proposal) {
-        Candidate shown = proposal.candidate(fault.cause().id());
-        return shown != null
-                && shown.phase() == Phase.PRESENT
-                && (!shown.basis().isProvisional() || fault.cause().basis().isProvisional());
-    }
-
-    /** The evidence for it still holds, but so does something that rules it out. */
-    private static boolean isRefuted(Seen fault, Proposal proposal) {
-        Hypothesis hypothesis = proposal.hypothesis(fault.cause().id());
-        return !fault.ended() && hypothesis != null && hypothesis.ruledOut() && !hypothesis.isNotSo();
     }
 
     /** A fault has ended only when its member, or else its cluster, has served again, and a network fault when entries flow again. */

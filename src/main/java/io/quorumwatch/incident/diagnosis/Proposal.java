@@ -59,6 +59,13 @@ public final class Proposal {
         return firing;
     }
 
+    /** The firing conditions that the cause can produce, whether or not the evidence shows it. */
+    public List<Verdict> explainedBy(CauseId id) {
+        return firing.stream()
+                .filter(verdict -> graph.explains(id.cause(), id.subject(), verdict, now))
+                .toList();
+    }
+
     @Nullable
     Candidate candidate(CauseId id) {
         return candidates.get(id);
