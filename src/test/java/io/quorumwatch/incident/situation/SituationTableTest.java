@@ -55,10 +55,9 @@ class SituationTableTest {
         assertThat(SituationTable.rows()).extracting(Row::name).doesNotHaveDuplicates();
     }
 
-    /** A window is no fault, so {@code PlannedWorkTest} and its peers declare one instead. */
     @Test
     void everyRowMatchesInARecording() throws IOException {
-        Set<String> matched = new HashSet<>(Set.of("maintenance"));
+        Set<String> matched = new HashSet<>();
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/golden/causes"))) {
             for (Path file : files.toList()) {
                 PINNED_ROWS

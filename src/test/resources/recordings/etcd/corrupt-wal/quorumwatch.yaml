@@ -1,0 +1,21 @@
+clusters:
+- name: kv
+  profile: etcd
+  poll-every: 1s
+  scrape-timeout: 900ms
+  critical: true
+  parameters: {election-timeout: 2s}
+  thresholds: {}
+  members:
+  - name: m1
+    role: member
+    metrics: http://127.0.0.11:2379/metrics
+    logs: {file: m1.log}
+  - name: m2
+    role: member
+    metrics: http://127.0.0.12:2379/metrics
+    logs: {file: m2.log}
+  - name: m3
+    role: member
+    metrics: http://127.0.0.13:2379/metrics
+    logs: {file: m3.log}
