@@ -65,11 +65,13 @@ public record IncidentFact(
         /** They do not respond, and their log has since had the error in the detail. */
         FATAL_ERROR,
         /** The member list has had another peer address for them since just before the incident, the one in the detail. */
-        ADDRESS_CHANGED;
+        ADDRESS_CHANGED,
+        /** They have been down for the agent at some time in this incident, without a response of their own. */
+        WAS_UNREACHABLE;
 
         /** Whether it is an event, and not a state. */
         public boolean isChange() {
-            return this == RESTARTED || this == LEADER_CHANGED || this == DATA_LOST;
+            return this == RESTARTED || this == LEADER_CHANGED || this == DATA_LOST || this == WAS_UNREACHABLE;
         }
     }
 

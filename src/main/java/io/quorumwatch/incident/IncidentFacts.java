@@ -6,9 +6,11 @@ import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
@@ -127,7 +129,7 @@ final class IncidentFacts {
     private List<IncidentFact> changes(Instant firstSymptomAt, List<IncidentFact> earlier) {
         Stream<IncidentFact> seen = Stream.concat(
                 picture.changesSince(firstSymptomAt.minus(JUST_BEFORE)).stream().flatMap(IncidentFacts::ofChange),
-                losses());
+                file.verdicts().firing(now).stream().flatMap(this::ofVerdict));
         return limited(Stream.concat(earlier.stream().filter(fact -> fact.kind().isChange()), seen)
                 .distinct()
                 .sorted(Comparator.comparing(fact -> Objects.requireNonNullElse(fact.since(), Instant.MIN))));
@@ -141,15 +143,19 @@ final class IncidentFacts {
                 .limit(MAX_PER_KIND);
     }
 
-    private Stream<IncidentFact> losses() {
-        return file.verdicts().firing(now).stream()
-                .filter(verdict -> Condition.isLossOfData(verdict.condition()))
-                .map(verdict -> new IncidentFact(
-                        Kind.DATA_LOST,
-                        Stream.ofNullable(verdict.subject()).toList(),
-                        List.of(),
-                        null,
-                        verdict.condition()));
+    /** What a message may still have to say once the condition has cleared. */
+    private Stream<IncidentFact> ofVerdict(Verdict verdict) {
+        List<String> subject = Stream.ofNullable(verdict.subject()).toList();
+        if (Condition.isLossOfData(verdict.condition())) {
+            return Stream.of(new IncidentFact(Kind.DATA_LOST, subject, List.of(), null, verdict.condition()));
+        }
+        MemberCase member = file.member(verdict.subject());
+        boolean unreachable = Condition.MEMBER_DOWN.isOf(verdict)
+                && member != null
+                && member.looked()
+                && !member.answers()
+                && !member.look().isUnusable();
+        return unreachable ? Stream.of(IncidentFact.of(Kind.WAS_UNREACHABLE, subject)) : Stream.empty();
     }
 
     private static Stream<IncidentFact> ofChange(Change change) {

@@ -37,6 +37,11 @@ final class SituationStatements {
             if (each.proven() && notified.stream().anyMatch(each::explains)) {
                 keys.add(Statement.CAUSE.key(each.cause()));
                 each.subjects().forEach(subject -> keys.add(Statement.MEMBER.key(subject)));
+                if (each.cause().equals(Cause.MEMBERS_CRASHING)) {
+                    // Members that fail again after each start are a further failure: starting them will not end the
+                    // outage.
+                    keys.add(Statement.MEMBER.key(each.cause()));
+                }
             }
             // A step is not withdrawn while any row still gives it.
             disruptions(each).filter(known::contains).forEach(keys::add);

@@ -57,7 +57,7 @@ class NewsTest {
                         "kv is serving, but m2 stopped. 2 of 3 voters are up, so one more failure would lose quorum.",
                         "kv is down: m1 and m2 stopped. 1 of 3 voters is up, so there is no quorum.",
                         "kv is serving again after 3 min 5 s, but m2 stopped. 2 of 3 voters are up, so one more failure would lose quorum.",
-                        "kv has recovered. It was down for 3 min 5 s, and degraded for 5 min. m2 was unreachable.");
+                        "kv has recovered. It was down for 3 min 5 s, and degraded for 5 min.");
         assertThat(world.slack.news()).containsExactly("kv warning", "kv page", "kv warning", "kv resolved");
         assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
         assertThat(world.webhook.last().json().getJsonObject("durations").getLong("down_ms"))

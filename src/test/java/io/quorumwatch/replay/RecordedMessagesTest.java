@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What people are told of recorded faults and routine work on real servers. */
 @Tag("simulation")
@@ -44,11 +47,59 @@ class RecordedMessagesTest {
         assertThat(during.causes()).extracting(RankedCause::cause).containsExactly("member-stopped");
     }
 
+    @Test
+    void aStopWithinItsWindowSendsNothing() {
+        assertThat(play("recordings/etcd/maintenance-window").incidents())
+                .filteredOn(incident -> !incident.resolved())
+                .isNotEmpty()
+                .allMatch(incident -> incident.situations().get(0).row().equals("maintenance"));
+        assertThat(messages).isEmpty();
+    }
+
+    @Test
+    void theFirstMessageNamesAChangedRaftAddress() {
+        assertThat(messagesOf("recordings/etcd/peer-address-changed").get(0))
+                .contains("m2's Raft address changed to http://127.0.0.33:2380.");
+    }
+
+    @Test
+    void theFirstMessageQuotesWhyAMemberDoesNotStart() {
+        assertThat(messagesOf("recordings/etcd/corrupt-wal").get(0))
+                .contains("The log of m3 has the error \"crc mismatch\".", "fix its error before you start m3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"recordings/zipnet/followers-ahead", "recordings/zipnet/follower-stuck"})
+    void theLostLinksOfAMemberThatWasFrozenAreNotPutDownToTheNetwork(String recording) {
+        assertThat(messagesOf(recording).get(0))
+                .contains("server-1 stopped responding earlier")
+                .doesNotContain("no working connection");
+    }
+
+    @Test
+    void aMessageAfterTheFaultStillNamesTheMember() {
+        assertThat(messagesOf("recordings/vault/freeze-leader").get(0))
+                .contains("is serving again", "The agent could not reach m0 for a while.");
+    }
+
+    @Test
+    void aPersonWhoWasAskedToStartAMemberLearnsThatItKeepsExiting() {
+        List<String> sent = messagesOf("recordings/nomad/leaders-panic");
+
+        assertThat(sent.get(0)).contains("Start nomad-2.global");
+        assertThat(sent.get(1)).contains("is down: several servers are restarting again and again");
+    }
+
+    private List<String> messagesOf(String recording) {
+        var unused = play(recording);
+        return messages;
+    }
+
     private Replayed play(String recording, Maintenance... windows) {
         Path directory = Path.of("src/test/resources", recording);
-        Replay replay = new Replay(
-                TestClusters.load(directory.resolve(RecordingFiles.CONFIG)), Profiles.load(), Replay.Sight.ALL);
-        replay.declare(List.of(windows));
+        AgentConfig config = TestClusters.loadAll(directory.resolve(RecordingFiles.CONFIG));
+        Replay replay = new Replay(config.clusters(), Profiles.load(), Replay.Sight.ALL);
+        replay.declare(windows.length == 0 ? config.maintenance() : List.of(windows));
         replay.showMessages(message -> messages.add(message.text()));
         return Replayed.of(directory, replay);
     }

@@ -19,6 +19,7 @@ public final class Cause {
     public static final String WRONG_ADDRESS = "wrong-address";
     public static final String PLANNED_WORK = "planned-work";
     public static final String WRONG_GROUP = "wrong-group";
+    public static final String MEMBERS_CRASHING = "members-crashing";
     public static final String MEMBER_STOPPED = "member-stopped";
     public static final String MEMBER_FROZEN = "member-frozen";
     public static final String MEMBER_NEVER_JOINED = "member-never-joined";

@@ -20,8 +20,6 @@ import java.util.Objects;
 /** Several voters keep exiting during one outage, as when each new leader crashes on the same entry. Starting them does not help. */
 final class CrashDiagnosis implements Diagnosis {
 
-    private static final String CAUSE = "members-crashing";
-
     /** After this long without a start, whatever restarted the member has given up. */
     private static final Duration LOOP_PAUSE = Duration.ofSeconds(45);
 
@@ -31,10 +29,10 @@ final class CrashDiagnosis implements Diagnosis {
         return looping.isEmpty()
                 ? List.of()
                 : List.of(Hypothesis.proven(
-                        CAUSE,
+                        Cause.MEMBERS_CRASHING,
                         null,
                         facts(looping),
-                        () -> new Step(CAUSE, looping.get(0), Map.of("crashing", looping))));
+                        () -> new Step(Cause.MEMBERS_CRASHING, looping.get(0), Map.of("crashing", looping))));
     }
 
     /** Each single stop and start is part of the loop. */

@@ -99,7 +99,8 @@ final class StepRenderer {
     }
 
     private static Stream<String> subject(Step step) {
-        return Stream.ofNullable(step.details().get("link") instanceof String link ? link : step.member());
+        Link link = step.details().get("link") instanceof String name ? Link.parse(name) : null;
+        return Stream.ofNullable(link == null ? step.member() : "the link from " + link.from() + " to " + link.to());
     }
 
     /** The templates rendered so far. */

@@ -18,6 +18,7 @@ import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.CauseGraph;
+import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import io.quorumwatch.incident.diagnosis.Proposal;
 import io.quorumwatch.incident.diagnosis.QuorumFacts;
 import io.quorumwatch.incident.diagnosis.UnknownCause;
@@ -110,7 +111,7 @@ public record Scene(
                 .filter(member -> !stopped.containsKey(member))
                 .sorted()
                 .map(member -> new CauseId(cause, member))
-                .map(id -> Candidate.observed(id, Basis.INFERENCE, check(id), explainedBy(id)));
+                .map(id -> Candidate.observed(id, Basis.INFERENCE, check(id), proposal.explainedBy(id)));
     }
 
     /** The check for the cause, unless other witnesses show that the member runs or may be starting. */
@@ -142,7 +143,8 @@ public record Scene(
                     CauseId id = new CauseId(verdict.condition(), verdict.subject());
                     String remedy =
                             file.runbook().remedies().containsKey(id.cause()) ? id.cause() : id.cause() + Runbook.FIRST;
-                    return Candidate.observed(id, Basis.CONDITION, Step.about(remedy, verdict), explainedBy(id));
+                    return Candidate.observed(
+                            id, Basis.CONDITION, Step.about(remedy, verdict), proposal.explainedBy(id));
                 });
     }
 
@@ -159,7 +161,7 @@ public record Scene(
                         Basis.PROOF,
                         Step.of(each.getValue() + Runbook.STOPPED, file.member(each.getKey())),
                         Stream.of(each.getValue(), Cause.MEMBER_STOPPED)
-                                .flatMap(cause -> explainedBy(new CauseId(cause, each.getKey())).stream())
+                                .flatMap(cause -> proposal.explainedBy(new CauseId(cause, each.getKey())).stream())
                                 .toList()));
     }
 
@@ -192,13 +194,40 @@ public record Scene(
                         : each);
     }
 
+    /** Its peers have dropped it during its silence, so its missing links say nothing about the network yet. */
+    Stream<Candidate> resumed() {
+        Instant recently = now.minus(ProcessFacts.JOINS_WITHIN);
+        return members(IncidentFact.Kind.WAS_UNREACHABLE)
+                .filter(name -> members(IncidentFact.Kind.RESTARTED).noneMatch(name::equals))
+                .flatMap(name -> Stream.ofNullable(file.member(name)))
+                .filter(member -> member.inCommittee()
+                        && member.answers()
+                        && member.history()
+                                .observed()
+                                .lifecycle()
+                                .reachableSince()
+                                .isAfter(recently)
+                        && (!file.state().serving(member.name(), now).serves() || lacksLink(member.name())))
+                .map(member -> new CauseId(Cause.MEMBER_FROZEN, member.name()))
+                .map(id -> Candidate.observed(
+                        id,
+                        Basis.INFERENCE,
+                        Step.of("unknown.resumed", file.member(id.subject())),
+                        proposal.explainedBy(id)));
+    }
+
+    private boolean lacksLink(String member) {
+        return file.state().picture(now).links().missing().stream()
+                .anyMatch(link -> link.ends().contains(member));
+    }
+
     /** Lost links that are too few or too recent to show the shape of a partition. */
     Stream<Candidate> lostLinks() {
         CauseId id = new CauseId(Cause.NETWORK_PARTITION, null);
         return members(IncidentFact.Kind.LINK_DOWN)
                 .limit(1)
                 .map(member -> Candidate.observed(
-                        id, Basis.NONE, Step.of(Condition.PARTITION.key() + Runbook.FIRST), explainedBy(id)));
+                        id, Basis.NONE, Step.of(Condition.PARTITION.key() + Runbook.FIRST), proposal.explainedBy(id)));
     }
 
     /** The members that respond but do not serve, each with the check for its reason and with the symptoms that its peers then show. */
@@ -213,7 +242,7 @@ public record Scene(
                         new CauseId(verdict.condition(), verdict.subject()),
                         Basis.NONE,
                         Step.about("unknown.not-serving", verdict),
-                        explainedBy(new CauseId(Cause.NETWORK_PARTITION, verdict.subject()))));
+                        proposal.explainedBy(new CauseId(Cause.NETWORK_PARTITION, verdict.subject()))));
     }
 
     Stream<Candidate> noLeader() {
@@ -323,12 +352,5 @@ public record Scene(
 
     Stream<String> members(IncidentFact.Kind kind) {
         return facts.stream().filter(fact -> fact.kind() == kind).flatMap(fact -> fact.members().stream());
-    }
-
-    private List<Verdict> explainedBy(CauseId id) {
-        CauseGraph graph = new CauseGraph(file);
-        return firing.stream()
-                .filter(verdict -> graph.explains(id.cause(), id.subject(), verdict, now))
-                .toList();
     }
 }

@@ -59,7 +59,10 @@ public final class SituationTable {
                     "members-replaced",
                     "The agent watches only members that were replaced",
                     s -> s.proven("configuration-outdated")),
-            row("members-crashing", "Several voters keep exiting during an outage", s -> s.proven("members-crashing")),
+            row(
+                    "members-crashing",
+                    "Several voters keep exiting during an outage",
+                    s -> s.proven(Cause.MEMBERS_CRASHING)),
             row("members-needed", "Service needs members that have stopped", Scene::neededMembers),
             row(
                     "leader-stuck",
@@ -175,6 +178,11 @@ public final class SituationTable {
                     "replication-slow",
                     "Entries or heartbeats arrive late, or not all the time",
                     s -> s.found("leader-interrupted", "disk-slow", Cause.NETWORK_SLOW)),
+            row(
+                            "member-resumed",
+                            "A member has just resumed responding, and lacks links or does not serve",
+                            Scene::resumed)
+                    .titled(Title.OWN),
             row("links-down", "Members that respond have lost other connections", Scene::lostLinks),
             row(
                             "requests-failing",

@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.Serving;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -16,22 +15,17 @@ import java.util.stream.Stream;
 /** What is seen of the members, as clauses for a message: one for all members in the same state, without times or quoted errors. */
 record Observations(IncidentSummary summary) {
 
-    /** What happened to the members in a resolved incident; empty if none restarted or was unreachable. */
+    /** What has happened to the members; empty if none restarted or was out of the agent's reach. */
     String past() {
         List<String> restarted = members(Kind.RESTARTED).stream().distinct().toList();
-        List<String> unreachable = summary.incident().conditions().stream()
-                .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key()))
-                .flatMap(each -> Stream.ofNullable(each.subject()))
+        List<String> unreachable = members(Kind.WAS_UNREACHABLE).stream()
                 .filter(member -> !restarted.contains(member))
-                .distinct()
-                .sorted()
                 .toList();
-        String text = Stream.of(
-                        clause(restarted, " restarted", " restarted"),
-                        clause(unreachable, " was unreachable", " were unreachable"))
-                .filter(clause -> !clause.isEmpty())
-                .collect(Collectors.joining(", and "));
-        return text.isEmpty() ? "" : text + ".";
+        return (clause(restarted, " restarted.", " restarted.")
+                        + (unreachable.isEmpty()
+                                ? ""
+                                : " The agent could not reach " + Prose.list(unreachable) + " for a while."))
+                .strip();
     }
 
     /** What a fault of these members cannot have led to: the absence of other members, and in an outage their links. */

@@ -798,6 +798,9 @@ remedies:
     - brief: *member-frozen-unreachable-brief
       step: ["{member} is still not responding.", *host, A rejected peer certificate can keep it from starting.]
       action: {inspect: [host, network, process, log]}
+  unknown.resumed:
+    step: "{log-tail} to see why it did not respond. Also check its host for pauses and errors (`dmesg -T`)."
+    action: {inspect: [log, host]}
   unknown.not-serving:
     - if: [detail.reason=cut-off]
       step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).

@@ -81,5 +81,6 @@ situation.network-flapping: "{subjects} {is} dropping out again and again"
 situation.member-late: "{subjects} {is} responding late or not at all"
 situation.voter-unconnected: no {term:member} is connected to the voter {detail.voter}
 situation.member-not-rejoined: "{subjects} restarted and {is} receiving nothing from the {term:leader}"
+situation.member-resumed: "{subjects} stopped responding earlier and {has} not recovered yet"
 situation.requests-failing: client requests to {subjects} {are} failing
 situation.member-starting: "{subjects} restarted and {is} not serving yet"

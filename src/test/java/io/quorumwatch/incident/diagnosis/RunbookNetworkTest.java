@@ -315,7 +315,7 @@ class RunbookNetworkTest {
                 .ranking()
                 .begins(LINK_CUT, VERY_LIKELY, "m1->m2", "m4->m5")
                 .knows(LINK_CUT, "reachable members are down: m1->m2, m4->m5")
-                .advises(LINK_CUT, "the same applies to m4->m5")
+                .advises(LINK_CUT, "the same applies to the link from m4 to m5")
                 .doesNotName(NETWORK_PARTITION);
     }
 

@@ -113,7 +113,7 @@ public final class Statements {
     }
 
     private void checkFact(IncidentFact fact, long madeAt) {
-        long at = fact.kind().isChange() ? fact.since().toEpochMilli() : madeAt;
+        long at = fact.kind().isChange() && fact.since() != null ? fact.since().toEpochMilli() : madeAt;
         long from = at - TOLERANCE_MILLIS;
         long until = at + SAMPLING_MILLIS;
         Predicate<String> contradicts = switch (fact.kind()) {
@@ -133,6 +133,9 @@ public final class Statements {
                 member -> ground.neverLeads(member, from, until)
                         || ground.isIsolated(member, from, until)
                         || ground.clients().fails(from, until);
+            case WAS_UNREACHABLE ->
+                member -> !ServicePromises.blindsAgent(truth)
+                        && ground.isUnharmed(member, truth.injectedAt() - SAMPLING_MILLIS, until);
             case RESTARTED -> member -> ground.keepsProcess(member, truth.injectedAt() - SAMPLING_MILLIS, until);
             case LEADER_CHANGED ->
                 member -> ground.neverLeads(member, truth.injectedAt() - TOLERANCE_MILLIS, until)
