@@ -44,7 +44,7 @@ final class SituationStatements {
                 }
             }
             // A step is not withdrawn while any row still gives it.
-            disruptions(each).filter(known::contains).forEach(keys::add);
+            disruptions(each, known).filter(known::contains).forEach(keys::add);
         }
         notified.stream()
                 .filter(condition -> situations.stream().noneMatch(each -> each.proven() && each.explains(condition)))
@@ -75,7 +75,7 @@ final class SituationStatements {
         return Stream.of(
                         Stream.of(given).filter(key -> step != null),
                         actions.map(Statement.ACTION::key),
-                        disruptions(leading).filter(key -> leading.disruptive()))
+                        disruptions(leading, known).filter(key -> leading.disruptive()))
                 .flatMap(keys -> keys);
     }
 
@@ -112,8 +112,11 @@ final class SituationStatements {
         return kind != null && OF_THE_STEP.contains(kind);
     }
 
-    /** The parts of the procedure that stop a member or lose writes, unless they are refused. */
-    private static Stream<String> disruptions(Situation situation) {
+    /**
+     * The parts of the procedure that stop a member or lose writes. A refusal withdraws only one that a message has shown, because the
+     * update would otherwise repeat that message.
+     */
+    private static Stream<String> disruptions(Situation situation, Set<String> known) {
         FirstStep step = situation.firstStep();
         List<Action> actions = step == null
                 ? List.of()
@@ -123,8 +126,14 @@ final class SituationStatements {
                         .toList();
         Stream<String> parts = actions.isEmpty()
                 ? Stream.of(situation.cause() + " " + situation.subjects()).filter(key -> situation.disruptive())
-                : actions.stream().filter(action -> !action.refused()).flatMap(SituationStatements::describe);
+                : actions.stream()
+                        .flatMap(action ->
+                                describe(action).filter(part -> !action.refused() || wasOnlyImplied(part, known)));
         return parts.map(Statement.DISRUPTIVE_STEP::key);
+    }
+
+    private static boolean wasOnlyImplied(String part, Set<String> known) {
+        return known.contains(Statement.DISRUPTIVE_STEP.key(part)) && !known.contains(Statement.ACTION.key(part));
     }
 
     /** One for each member, so that what remains of an action is not new. */
