@@ -67,11 +67,17 @@ public record IncidentFact(
         /** The member list has had another peer address for them since just before the incident, the one in the detail. */
         ADDRESS_CHANGED,
         /** They have been down for the agent at some time in this incident, without a response of their own. */
-        WAS_UNREACHABLE;
+        WAS_UNREACHABLE,
+        /** Their fault has ended as the detail says, in the words of its runbook. */
+        ENDED;
 
         /** Whether it is an event, and not a state. */
         public boolean isChange() {
-            return this == RESTARTED || this == LEADER_CHANGED || this == DATA_LOST || this == WAS_UNREACHABLE;
+            return this == RESTARTED
+                    || this == LEADER_CHANGED
+                    || this == DATA_LOST
+                    || this == WAS_UNREACHABLE
+                    || this == ENDED;
         }
     }
 

@@ -5,12 +5,14 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.incident.diagnosis.Headlines;
 import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
@@ -77,6 +79,20 @@ final class IncidentFacts {
                         changes(firstSymptomAt, earlier).stream())
                 .flatMap(facts -> facts)
                 .toList();
+    }
+
+    /** How the proven faults of a resolved incident have ended, where the runbook can say so from the members' signals. */
+    Stream<IncidentFact> endings(List<RankedCause> causes) {
+        Headlines headlines = Headlines.of(file.plan().catalogue());
+        return causes.stream()
+                .filter(cause -> cause.proven() && cause.recovered())
+                .map(cause -> new IncidentFact(
+                        Kind.ENDED,
+                        cause.subjects(),
+                        List.of(),
+                        null,
+                        headlines.ending(file, cause.cause(), cause.subjects())))
+                .filter(fact -> !"".equals(fact.detail()));
     }
 
     /** An agent that starts during an outage knows its beginning only from the earlier facts. */

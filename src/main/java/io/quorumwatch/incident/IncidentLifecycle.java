@@ -63,6 +63,7 @@ public final class IncidentLifecycle {
     static final Duration UNCHANGED_REFRESH = Duration.ofSeconds(30);
 
     private static final String CAUSE_FINDING = "cause finding";
+    private static final String FACT_SELECTION = "fact selection";
 
     private final CaseFile file;
     private final ErrorBarrier barrier;
@@ -396,7 +397,7 @@ public final class IncidentLifecycle {
         }
         List<IncidentFact> earlier = before == null ? List.of() : before.facts();
         return barrier.call(
-                "fact selection",
+                FACT_SELECTION,
                 () -> new IncidentFacts(file, now).select(impact, agentOverloaded, timer.startedAt(now), earlier),
                 List::of);
     }
@@ -416,6 +417,10 @@ public final class IncidentLifecycle {
     }
 
     private Incident resolve(Incident before, List<RankedCause> causes, Resolution resolution, Instant now) {
+        List<IncidentFact> endings = barrier.call(
+                FACT_SELECTION,
+                () -> new IncidentFacts(file, now).endings(causes).toList(),
+                List::of);
         Incident last = new Incident(
                 before.watched(),
                 before.id(),
@@ -429,7 +434,8 @@ public final class IncidentLifecycle {
                 null,
                 null,
                 timer.durations(),
-                facts(before, null, now),
+                Stream.concat(facts(before, null, now).stream(), endings.stream())
+                        .toList(),
                 null,
                 outage.since(before.openedAt()));
         open = null;

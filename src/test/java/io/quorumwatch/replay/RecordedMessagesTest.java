@@ -90,6 +90,21 @@ class RecordedMessagesTest {
         assertThat(sent.get(1)).contains("is down: several servers are restarting again and again");
     }
 
+    @Test
+    void theResolutionConfirmsWhatThePageAskedToConfirm() {
+        assertThat(messagesOf("recordings/interop/forgery-replaced"))
+                .satisfiesExactly(
+                        page -> assertThat(page).contains("confirm that the block is replaced"),
+                        resolution -> assertThat(resolution).containsPattern("block \\d+ was replaced"));
+    }
+
+    @Test
+    void theRefusalOfALaterStepRepeatsNoMessage() {
+        assertThat(messagesOf("recordings/etcd/quota-rollout-modelled"))
+                .extracting(message -> message.replaceFirst("^\\w+", ""))
+                .doesNotHaveDuplicates();
+    }
+
     private List<String> messagesOf(String recording) {
         var unused = play(recording);
         return messages;

@@ -76,7 +76,7 @@ public final class Headlines {
     }
 
     /** How the fault ended, from the template {@code CAUSE.ended}; empty unless every subject has the signals that it names. */
-    private String ending(CaseFile file, String cause, List<String> subjects) {
+    public String ending(CaseFile file, String cause, List<String> subjects) {
         Set<String> clauses = new LinkedHashSet<>();
         for (String subject : subjects) {
             ObservedMember member = file.state().member(subject);

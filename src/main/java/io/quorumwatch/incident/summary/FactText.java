@@ -12,6 +12,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,6 +55,15 @@ record FactText(Incident incident, String leader) {
                 .findFirst()
                 .map(fact -> Prose.list(fact.members()) + "'s Raft address changed to " + fact.detail())
                 .orElse("");
+    }
+
+    /** A sentence on how the faults ended. */
+    String outcome() {
+        return has(Kind.ENDED)
+                ? facts(Set.of(Kind.ENDED))
+                        .map(IncidentFact::detail)
+                        .collect(Collectors.joining("; ", "Outcome: ", "."))
+                : "";
     }
 
     /** The error in the log of the first member that has exited with one. */

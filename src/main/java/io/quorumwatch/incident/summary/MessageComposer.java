@@ -330,10 +330,10 @@ public final class MessageComposer {
                 .map(key -> summary.describe(key, incident.conditions()))
                 .toList();
         String members = observations.past();
-        if (losses.isEmpty()) {
-            return members.isEmpty() && summary.durations().downMs() == 0 ? lastFault : members;
-        }
-        return (members + " The alert was: " + String.join("; ", losses) + ".").strip();
+        String faults = losses.isEmpty()
+                ? (members.isEmpty() && summary.durations().downMs() == 0 ? lastFault : members)
+                : members + " The alert was: " + String.join("; ", losses) + ".";
+        return (faults + " " + summary.facts().outcome()).strip();
     }
 
     private static String also(List<String> faults) {
