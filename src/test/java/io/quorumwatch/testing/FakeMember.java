@@ -1,11 +1,17 @@
 package io.quorumwatch.testing;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -98,7 +104,15 @@ public final class FakeMember {
 
     /** Dies as a killed process does: the port first, then every connection. */
     public void die() throws TimeoutException {
+        int port = port();
         server.close().await(Waiting.SECONDS, TimeUnit.SECONDS);
+        // The JDK closes a listening socket only at its selector's next turn. Until then, it accepts connections and
+        // resets them.
+        Eventually.passes(
+                "the port refuses connections",
+                Waiting.LIMIT,
+                () -> assertThatThrownBy(() -> new Socket(InetAddress.getLoopbackAddress(), port).close())
+                        .isInstanceOf(ConnectException.class));
         closeConnections();
     }
 
