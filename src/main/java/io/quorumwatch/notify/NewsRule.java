@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.incident.diagnosis.Cause;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -58,6 +59,8 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
     static final Duration LATER_FAULT = Duration.ofMinutes(10);
 
     private static final String TYPED = Statement.TYPED.key("");
+
+    private static final String GENERAL_STEP = Statement.FIRST_STEP.key(Cause.UNKNOWN);
 
     private static final String CHANGED = Statement.CHANGED.key("");
 
@@ -214,7 +217,10 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
                 }
                 yield pages && !news.lastSaid(Statement.ACTION) ? Duration.ZERO : GATHERING;
             }
-            case DISRUPTIVE_STEP, FIRST_STEP, ROUTINE, TYPED -> null;
+            // A page that could only say "is down" has given the person nothing to work on yet.
+            case FIRST_STEP ->
+                news.stillSays(Statement.OUTAGE) && news.latest().contains(GENERAL_STEP) ? GATHERING : null;
+            case DISRUPTIVE_STEP, ROUTINE, TYPED -> null;
         };
     }
 

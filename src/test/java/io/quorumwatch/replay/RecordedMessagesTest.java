@@ -105,6 +105,14 @@ class RecordedMessagesTest {
                 .doesNotHaveDuplicates();
     }
 
+    @Test
+    void aPageWithoutAFaultIsFollowedByTheFirstOneFound() {
+        assertThat(messagesOf("recordings/patroni/postmaster-frozen-early-page"))
+                .satisfiesExactly(
+                        page -> assertThat(page).contains("is down").doesNotContain("m2"),
+                        update -> assertThat(update).contains("client requests to m2 are failing"));
+    }
+
     private List<String> messagesOf(String recording) {
         var unused = play(recording);
         return messages;
