@@ -17,7 +17,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What 0.6.0 stored about the past of a cluster. */
+/** What the releases stored about the past of a cluster. */
 class ReleasedActivityTest {
 
     private static final String INCIDENT = "kv-20261230T232718.732Z";
@@ -26,14 +26,14 @@ class ReleasedActivityTest {
     @TempDir
     private Path journal;
 
-    private void copy(String name) throws IOException {
+    private void copy(String release, String name) throws IOException {
         Files.createDirectories(journal.resolve(name).getParent());
-        Files.copy(Released.file("e58e805a/journal/" + name), journal.resolve(name));
+        Files.copy(Released.file(release + "/journal/" + name), journal.resolve(name));
     }
 
     @Test
     void restoresTheAcknowledgementAndWhoWasNotified() throws IOException {
-        copy("incidents/activity.json");
+        copy("e58e805a", "incidents/activity.json");
         IncidentActivity activity = new IncidentActivity();
 
         new ActivityFile(StateDirectories.of(journal), activity).sync();
@@ -52,7 +52,7 @@ class ReleasedActivityTest {
     /** The cluster was down for 20, 110, 230 and 63 s. */
     @Test
     void restoresThirtyDaysOfAvailability() throws IOException {
-        copy("history/status.json");
+        copy("e58e805a", "history/status.json");
         ClusterRecords released = new ClusterRecords();
         RecordFile file = new RecordFile(StateDirectories.of(journal), released);
         file.restore();
@@ -72,5 +72,35 @@ class ReleasedActivityTest {
         assertThat(day.intervals()).isEqualTo("r".repeat(95) + "n");
         assertThat(day.notReady()).hasSeconds(63);
         assertThat(day.affected()).hasSeconds(6);
+    }
+
+    @Test
+    void restoresWhenAnAcknowledgementExpires() throws IOException {
+        copy("5764e7b9", "incidents/activity.json");
+        IncidentActivity activity = new IncidentActivity();
+
+        new ActivityFile(StateDirectories.of(journal), activity).sync();
+
+        assertThat(activity.snapshot().acknowledgements())
+                .singleElement()
+                .satisfies(
+                        acknowledgement -> assertThat(acknowledgement.until()).isEqualTo("2026-12-31T21:26:35.569Z"));
+    }
+
+    @Test
+    void restoresOutagesStopsAndLastKnownMembersOfFormatTwo() throws IOException {
+        copy("5764e7b9", "history/status.json");
+        ClusterRecords records = new ClusterRecords();
+
+        new RecordFile(StateDirectories.of(journal), records).restore();
+
+        RecordView record = records.view("kv", Instant.parse("2026-12-31T19:27:00Z"));
+        assertThat(record.outages())
+                .extracting(outage -> outage.uptime().down().toMillis())
+                .containsExactly(54_991L);
+        assertThat(record.events()).extracting(event -> event.member()).containsExactly("m0", "m1");
+        assertThat(records.members("kv").members())
+                .extracting(member -> member.identity())
+                .containsExactly("ccbe413f71eb1a72", "5ef5160ed0358f9", "6fd6fe53325cb50");
     }
 }
