@@ -92,7 +92,7 @@ class ArchitectureTest {
                 "time");
         onlyKnows(
                 "fleet", "bus", "catalogue", "config", "health", "incident.journal", "source", "state", "time", "disk");
-        onlyKnows("maintenance", "config", "disk", "fleet.transport", "health.restart", "state", "time");
+        onlyKnows("maintenance", "config", "disk", "fleet.transport", "restart", "state", "time");
         onlyKnows(
                 "notify",
                 "bus",
@@ -202,14 +202,14 @@ class ArchitectureTest {
     void causesAreFoundByEvidenceAlone() {
         onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "time");
         onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "time", "desk.evidence");
-        onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "time", "desk", "health.restart");
+        onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "time", "desk", "restart");
     }
 
     @Test
     void theRankingDecidesNoMessageAndNoRestart() {
         noClasses()
                 .that()
-                .resideInAnyPackage(in("incident.situation"), in("incident.summary"), in("health.restart"))
+                .resideInAnyPackage(in("incident.situation"), in("incident.summary"), in("restart"))
                 .or()
                 .haveNameMatching(".*\\.(Procedures|Proposal|SituationStatements|RoutineWork)")
                 .should()

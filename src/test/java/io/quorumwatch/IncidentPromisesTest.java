@@ -2,6 +2,7 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.answer.AnswerPromises;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Incident;
@@ -10,9 +11,6 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.health.ClusterSnapshot;
-import io.quorumwatch.health.answer.AnswerPromises;
-import io.quorumwatch.health.restart.DcsHealth;
-import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.judge.EvaluationOracle;
@@ -35,6 +33,8 @@ import io.quorumwatch.replay.RestartWording;
 import io.quorumwatch.replay.ServicePromises;
 import io.quorumwatch.replay.StepPromise;
 import io.quorumwatch.replay.UsableMemberPromise;
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.testing.RecordingIndex;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;

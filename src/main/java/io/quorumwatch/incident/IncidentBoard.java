@@ -1,8 +1,8 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Resolution;
-import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import java.util.ArrayDeque;
 import java.util.Comparator;

@@ -1,5 +1,7 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.blindspot.BlindSpot;
+import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
@@ -19,17 +21,15 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.StandingVerdicts;
-import io.quorumwatch.health.blindspot.BlindSpot;
-import io.quorumwatch.health.blindspot.BlindSpots;
-import io.quorumwatch.health.history.RecordView;
-import io.quorumwatch.health.restart.DcsHealth;
-import io.quorumwatch.health.restart.WatchedDcs;
+import io.quorumwatch.history.RecordView;
 import io.quorumwatch.incident.IncidentAdvisor.Advice;
 import io.quorumwatch.incident.StandingChores.Action;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.WatchedDcs;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import java.time.Duration;

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.health.history.RecordView;
+import io.quorumwatch.history.RecordView;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.ServiceTimeline.Period;

@@ -8,7 +8,7 @@ import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.health.Aggregate;
-import io.quorumwatch.health.history.ClusterRecords;
+import io.quorumwatch.history.ClusterRecords;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Successors;

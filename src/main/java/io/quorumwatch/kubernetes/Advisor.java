@@ -1,7 +1,7 @@
 package io.quorumwatch.kubernetes;
 
-import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.maintenance.Reservations;
+import io.quorumwatch.restart.RestartFacts;
 import io.quorumwatch.web.RestartAdvisor;
 import io.vertx.core.Future;
 import java.util.Optional;

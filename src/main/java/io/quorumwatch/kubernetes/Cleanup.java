@@ -2,8 +2,8 @@ package io.quorumwatch.kubernetes;
 
 import io.quorumwatch.client.KubernetesObjects;
 import io.quorumwatch.config.KubernetesConfig;
-import io.quorumwatch.health.restart.Reservation;
 import io.quorumwatch.maintenance.Reservations;
+import io.quorumwatch.restart.Reservation;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.ArrayList;

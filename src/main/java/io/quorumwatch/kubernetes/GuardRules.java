@@ -1,17 +1,17 @@
 package io.quorumwatch.kubernetes;
 
-import static io.quorumwatch.health.restart.Contribution.Kind.ABSENT;
-import static io.quorumwatch.health.restart.Contribution.Kind.SERVES;
-import static io.quorumwatch.health.restart.Contribution.Kind.UNKNOWN;
-import static io.quorumwatch.health.restart.Contribution.Kind.VOTES;
-import static io.quorumwatch.health.restart.Contribution.Kind.WAITS;
+import static io.quorumwatch.restart.Contribution.Kind.ABSENT;
+import static io.quorumwatch.restart.Contribution.Kind.SERVES;
+import static io.quorumwatch.restart.Contribution.Kind.UNKNOWN;
+import static io.quorumwatch.restart.Contribution.Kind.VOTES;
+import static io.quorumwatch.restart.Contribution.Kind.WAITS;
 
-import io.quorumwatch.health.restart.Contribution;
-import io.quorumwatch.health.restart.Reservation;
-import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.kubernetes.Decision.Kind;
 import io.quorumwatch.kubernetes.PodState.Phase;
 import io.quorumwatch.kubernetes.Situation.Member;
+import io.quorumwatch.restart.Contribution;
+import io.quorumwatch.restart.Reservation;
+import io.quorumwatch.restart.RestartFacts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;

@@ -2,7 +2,7 @@ package io.quorumwatch.kubernetes;
 
 import io.quorumwatch.client.PodObject;
 import io.quorumwatch.config.Pod;
-import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.restart.Reservation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

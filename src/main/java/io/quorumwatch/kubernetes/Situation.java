@@ -1,15 +1,15 @@
 package io.quorumwatch.kubernetes;
 
-import static io.quorumwatch.health.restart.Contribution.Kind.ABSENT;
-import static io.quorumwatch.health.restart.Contribution.Kind.FAULTY;
-import static io.quorumwatch.health.restart.Contribution.Kind.SERVES;
-import static io.quorumwatch.health.restart.Contribution.Kind.UNKNOWN;
-import static io.quorumwatch.health.restart.Contribution.Kind.VOTES;
+import static io.quorumwatch.restart.Contribution.Kind.ABSENT;
+import static io.quorumwatch.restart.Contribution.Kind.FAULTY;
+import static io.quorumwatch.restart.Contribution.Kind.SERVES;
+import static io.quorumwatch.restart.Contribution.Kind.UNKNOWN;
+import static io.quorumwatch.restart.Contribution.Kind.VOTES;
 
-import io.quorumwatch.health.restart.Contribution;
-import io.quorumwatch.health.restart.Reservation;
-import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.kubernetes.PodState.Phase;
+import io.quorumwatch.restart.Contribution;
+import io.quorumwatch.restart.Reservation;
+import io.quorumwatch.restart.RestartFacts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorumwatch.kubernetes;
 
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.restart.RestartAdvice.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

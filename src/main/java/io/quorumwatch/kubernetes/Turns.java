@@ -1,8 +1,8 @@
 package io.quorumwatch.kubernetes;
 
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.health.restart.Reservation;
-import io.quorumwatch.health.restart.Reservation.PodApproval;
+import io.quorumwatch.restart.Reservation;
+import io.quorumwatch.restart.Reservation.PodApproval;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.restart.Reservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.restart.Reservation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

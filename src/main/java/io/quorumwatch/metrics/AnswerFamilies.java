@@ -1,8 +1,8 @@
 package io.quorumwatch.metrics;
 
+import io.quorumwatch.answer.Answers;
+import io.quorumwatch.answer.CurrentValues;
 import io.quorumwatch.catalogue.Question;
-import io.quorumwatch.health.answer.Answers;
-import io.quorumwatch.health.answer.CurrentValues;
 import java.time.Instant;
 import java.util.List;
 

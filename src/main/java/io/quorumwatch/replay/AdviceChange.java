@@ -1,6 +1,6 @@
 package io.quorumwatch.replay;
 
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import java.time.Instant;
 
 /** What {@code safe-to-restart} would have returned for a member from a point in a recording. */

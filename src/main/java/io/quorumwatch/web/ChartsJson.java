@@ -2,8 +2,8 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.health.ClusterSnapshot;
-import io.quorumwatch.health.history.ChartHistory;
-import io.quorumwatch.health.history.History;
+import io.quorumwatch.history.ChartHistory;
+import io.quorumwatch.history.History;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

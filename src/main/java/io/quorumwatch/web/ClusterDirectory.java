@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
@@ -9,7 +10,6 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.ClusterSnapshot;
-import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.state.MemberReadiness;
 import io.quorumwatch.state.Serving;
 import io.vertx.core.json.JsonArray;

@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.MemberReading;
@@ -11,8 +12,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.MemberSnapshot;
 import io.quorumwatch.health.RoundPoint;
-import io.quorumwatch.health.blindspot.BlindSpots;
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,5 +1,7 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.blindspot.BlindSpot;
+import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
@@ -8,8 +10,6 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.MemberSnapshot;
-import io.quorumwatch.health.blindspot.BlindSpot;
-import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.state.Providers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,8 +2,8 @@ package io.quorumwatch.web;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.maintenance.Reservations;
+import io.quorumwatch.restart.RestartFacts;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;

@@ -3,7 +3,7 @@ package io.quorumwatch.web;
 import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
-import io.quorumwatch.health.history.History;
+import io.quorumwatch.history.History;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.source.logs.LogIntake;

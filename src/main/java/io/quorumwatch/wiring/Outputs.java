@@ -12,7 +12,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.health.HealthSnapshot;
-import io.quorumwatch.health.history.History;
+import io.quorumwatch.history.History;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.incident.journal.Journal;

@@ -1,9 +1,9 @@
 package io.quorumwatch.wiring;
 
 import io.quorumwatch.fleet.transport.FleetTransport;
-import io.quorumwatch.health.history.ClusterRecords;
-import io.quorumwatch.health.history.ClusterRecords.Cursor;
-import io.quorumwatch.health.history.RecordCodec;
+import io.quorumwatch.history.ClusterRecords;
+import io.quorumwatch.history.ClusterRecords.Cursor;
+import io.quorumwatch.history.RecordCodec;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;

@@ -3,10 +3,10 @@ package io.quorumwatch.compatibility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.disk.StateDirectories;
-import io.quorumwatch.health.history.ClusterRecords;
-import io.quorumwatch.health.history.RecordFile;
-import io.quorumwatch.health.history.RecordView;
-import io.quorumwatch.health.history.StatusStrip;
+import io.quorumwatch.history.ClusterRecords;
+import io.quorumwatch.history.RecordFile;
+import io.quorumwatch.history.RecordView;
+import io.quorumwatch.history.StatusStrip;
 import io.quorumwatch.incident.activity.ActivityFile;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.activity.IncidentEvent;

@@ -2,7 +2,7 @@ package io.quorumwatch.health;
 
 import static io.quorumwatch.health.HealthScene.START;
 import static io.quorumwatch.health.HealthScene.second;
-import static io.quorumwatch.health.restart.RestartAdvice.Reason;
+import static io.quorumwatch.restart.RestartAdvice.Reason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,7 +16,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,6 +2,7 @@ package io.quorumwatch.incident;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HeldBackBy;
@@ -13,7 +14,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.incident.diagnosis.Case;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.testing.TestClusters;

@@ -3,6 +3,7 @@ package io.quorumwatch.incident;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.EventKind;
@@ -21,7 +22,6 @@ import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.health.WatchedClock;
-import io.quorumwatch.health.blindspot.BlindSpot;
 import io.quorumwatch.incident.diagnosis.Case;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;

@@ -1,9 +1,9 @@
 package io.quorumwatch.kubernetes;
 
 import com.fasterxml.jackson.databind.node.MissingNode;
-import io.quorumwatch.health.restart.Reservation;
-import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.kubernetes.PodState.Phase;
+import io.quorumwatch.restart.Reservation;
+import io.quorumwatch.restart.RestartFacts;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

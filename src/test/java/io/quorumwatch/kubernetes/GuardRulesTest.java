@@ -7,11 +7,11 @@ import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.HIDDEN;
 import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.restart.Contribution;
-import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.kubernetes.ClusterModel.Node;
 import io.quorumwatch.kubernetes.Decision.Kind;
 import io.quorumwatch.kubernetes.PodState.Phase;
+import io.quorumwatch.restart.Contribution;
+import io.quorumwatch.restart.RestartFacts;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

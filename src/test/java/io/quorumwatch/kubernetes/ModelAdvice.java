@@ -2,12 +2,12 @@ package io.quorumwatch.kubernetes;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.health.ClusterSnapshot;
-import io.quorumwatch.health.restart.Contribution;
-import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartFacts;
 import io.quorumwatch.kubernetes.ClusterModel.Behaviour;
 import io.quorumwatch.kubernetes.ClusterModel.Node;
 import io.quorumwatch.kubernetes.PodState.Phase;
+import io.quorumwatch.restart.Contribution;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartFacts;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictTable;
 import java.time.Duration;

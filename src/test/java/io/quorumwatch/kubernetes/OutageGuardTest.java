@@ -4,7 +4,7 @@ import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.DEAD;
 import static io.quorumwatch.kubernetes.ClusterModel.Behaviour.SOUND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.restart.RestartFacts;
+import io.quorumwatch.restart.RestartFacts;
 import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;

@@ -3,8 +3,8 @@ package io.quorumwatch.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.replay.VirtualAgent;
+import io.quorumwatch.restart.RestartAdvice;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

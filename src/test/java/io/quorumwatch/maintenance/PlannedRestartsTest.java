@@ -2,7 +2,7 @@ package io.quorumwatch.maintenance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.restart.Reservation;
+import io.quorumwatch.restart.Reservation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.quorumwatch.profile;
 
+import io.quorumwatch.blindspot.BlindSpot;
+import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -13,8 +15,6 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.UserProfile;
-import io.quorumwatch.health.blindspot.BlindSpot;
-import io.quorumwatch.health.blindspot.BlindSpots;
 import io.quorumwatch.judge.JudgePanel;
 import io.quorumwatch.profile.logs.LogReader;
 import io.quorumwatch.source.exposition.Page;

@@ -3,8 +3,8 @@ package io.quorumwatch.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;

@@ -2,7 +2,7 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import static io.quorumwatch.bus.HealthStatus.READY;
 import static io.quorumwatch.replay.Replayed.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice.Reason;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice.Reason;
 import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

@@ -3,8 +3,8 @@ package io.quorumwatch.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.health.restart.DcsHealth;
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.answer.FigureText;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Question;
-import io.quorumwatch.health.answer.FigureText;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;

@@ -3,9 +3,9 @@ package io.quorumwatch.replay;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.health.blindspot.BlindSpots;
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import java.nio.ByteBuffer;

@@ -2,6 +2,8 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.blindspot.BlindSpot;
+import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
@@ -10,8 +12,6 @@ import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.health.blindspot.BlindSpot;
-import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Look;

@@ -2,8 +2,8 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice.Reason;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

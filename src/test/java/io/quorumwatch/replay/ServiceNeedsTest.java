@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
-import io.quorumwatch.health.restart.RestartAdvice;
-import io.quorumwatch.health.restart.RestartAdvice.Reason;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice.Reason;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

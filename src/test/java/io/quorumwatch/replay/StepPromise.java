@@ -9,7 +9,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Situation;
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.health.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import java.time.Duration;

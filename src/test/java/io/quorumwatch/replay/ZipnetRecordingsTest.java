@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.health.restart.RestartAdvice;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;

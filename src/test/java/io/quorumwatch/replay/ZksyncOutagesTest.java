@@ -2,12 +2,12 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.answer.FigureText;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Question;
-import io.quorumwatch.health.answer.FigureText;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;

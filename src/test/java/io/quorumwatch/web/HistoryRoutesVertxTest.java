@@ -10,7 +10,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.health.Committee;
-import io.quorumwatch.health.history.SampledCluster;
+import io.quorumwatch.history.SampledCluster;
 import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.state.ServiceTimeline.Kind;
 import io.vertx.core.json.JsonArray;

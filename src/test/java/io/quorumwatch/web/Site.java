@@ -17,7 +17,7 @@ import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.health.SetClock;
-import io.quorumwatch.health.history.History;
+import io.quorumwatch.history.History;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.source.logs.LogIntake;

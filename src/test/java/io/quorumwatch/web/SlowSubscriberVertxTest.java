@@ -11,7 +11,7 @@ import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.Saying;
-import io.quorumwatch.health.history.History;
+import io.quorumwatch.history.History;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.testing.Waiting;

@@ -4,8 +4,8 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.fleet.transport.InMemoryFleet;
-import io.quorumwatch.health.history.ClusterRecords;
-import io.quorumwatch.health.history.SampledCluster;
+import io.quorumwatch.history.ClusterRecords;
+import io.quorumwatch.history.SampledCluster;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.SystemClock;

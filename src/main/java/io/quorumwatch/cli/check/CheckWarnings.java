@@ -1,9 +1,9 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

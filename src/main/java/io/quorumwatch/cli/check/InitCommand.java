@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.check.ProfileDetector.Detection;
 import io.quorumwatch.cli.check.StarterConfig.Member;
@@ -16,7 +17,6 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
-import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;

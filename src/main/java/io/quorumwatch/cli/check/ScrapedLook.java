@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.blindspot.PeerSignals;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
@@ -17,7 +18,6 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.UserProfile;
-import io.quorumwatch.health.blindspot.PeerSignals;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.ProfileFit;

@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.cli.check.ProfileDetector.Detection;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
@@ -7,7 +8,6 @@ import io.quorumwatch.config.Names;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.config.UrlHost;
-import io.quorumwatch.health.blindspot.CheckBlindSpots;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Protocol;

@@ -5,7 +5,7 @@ import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
-import io.quorumwatch.health.restart.DcsHealth;
+import io.quorumwatch.restart.DcsHealth;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,0 +1,66 @@
+package io.quorumwatch.blindspot;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Membership;
+import io.quorumwatch.state.ObservedMember;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Finds where the configured members differ from the cluster's real voters. */
+final class MembershipBlindSpots {
+
+    private static final List<String> CONDITIONS =
+            List.of(Condition.MEMBER_DOWN.key(), Condition.QUORUM_LOST.key(), Condition.QUORUM_MARGIN.key());
+
+    private MembershipBlindSpots() {}
+
+    static List<BlindSpot> of(ClusterState state) {
+        String cluster = state.plan().watched();
+        List<BlindSpot> spots = new ArrayList<>();
+        for (ObservedMember member : state.members()) {
+            if (member.loadBalanced()) {
+                spots.add(new BlindSpot(
+                        cluster,
+                        member.name(),
+                        CONDITIONS,
+                        "its address leads to several members: the member id changes between scrapes",
+                        "Configure each member with its own address instead of a load balancer."));
+            }
+        }
+        Membership membership = state.membership();
+        int unwatched = membership.votes() - membership.voters().size();
+        if (unwatched > 0) {
+            spots.add(
+                    new BlindSpot(
+                            cluster,
+                            null,
+                            CONDITIONS,
+                            unwatched + " of " + membership.votes() + (unwatched == 1 ? " voters is" : " voters are")
+                                    + " not watched",
+                            "Compare the cluster's member list with the configuration. Add the missing members, and start any that are not running."));
+        }
+        if (!membership.listed()
+                && !state.plan().saysCommitteeSize()
+                && state.members().stream().anyMatch(member -> member.status().roleUncertain())) {
+            spots.add(
+                    new BlindSpot(
+                            cluster,
+                            null,
+                            List.of(Condition.QUORUM_LOST.key(), Condition.QUORUM_MARGIN.key()),
+                            "the metrics of this version can show a learner as a voter, so restarts are refused",
+                            "Make probes available, or set the committee-size parameter to the number of voters and `role: learner` on each learner."));
+        }
+        if (state.members().stream().anyMatch(member -> member.current(Signal.MEMBERS_NEEDED) > 0)) {
+            spots.add(
+                    new BlindSpot(
+                            cluster,
+                            null,
+                            List.of(Condition.QUORUM_LOST.key(), Condition.QUORUM_MARGIN.key()),
+                            "the leader does not confirm that every configured voter votes",
+                            "Give the agent a token that can read the member list, or set the committee-size parameter to the number of voters and `role: learner` on each non-voter."));
+        }
+        return spots;
+    }
+}

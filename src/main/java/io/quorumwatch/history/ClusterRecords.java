@@ -1,0 +1,191 @@
+package io.quorumwatch.history;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.recovery.LastKnownMembers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The record of every cluster, by name. Thread-safe. A call can take time per cluster, so keep it off event loops. */
+public final class ClusterRecords {
+
+    /** Spans and events per batch, which keeps it far below the fleet's limit for a message. */
+    static final int BATCH_SIZE = 20_000;
+
+    private final String instance = UUID.randomUUID().toString();
+    private final Map<String, ClusterRecord> records = new HashMap<>();
+
+    /** The revision at which each observation last changed, by its id. */
+    private final Map<String, Long> changedAt = new HashMap<>();
+
+    private Set<String> configured = Set.of();
+    private long revision;
+
+    /** How far another agent has read the changes of one process. */
+    public record Cursor(String instance, long revision) {
+
+        public static final Cursor START = new Cursor("", 0);
+    }
+
+    record Change(String cluster, Observation observation) {}
+
+    /** Changes, and the cursor for those that follow. */
+    record Batch(Cursor next, List<Change> changes) {}
+
+    /** The last 30 days of a cluster; all unseen if nothing is known of it. */
+    public RecordView view(String cluster, Instant now) {
+        return new RecordView(record(cluster), now);
+    }
+
+    /** The view of the incident's cluster, which may have another name by now. */
+    public RecordView view(Incident incident, Instant now) {
+        return new RecordView(recordOf(incident), now);
+    }
+
+    private synchronized ClusterRecord recordOf(Incident incident) {
+        ClusterRecord named = record(incident.watched());
+        return Stream.concat(Stream.of(named), records.values().stream())
+                .filter(each -> each.hasIncident(incident.id()))
+                .findFirst()
+                .orElse(named);
+    }
+
+    synchronized ClusterRecord record(String cluster) {
+        return records.getOrDefault(cluster, ClusterRecord.EMPTY);
+    }
+
+    /** Null if this agent has not seen them. */
+    public synchronized @Nullable LastKnownMembers members(String cluster) {
+        return record(cluster).members();
+    }
+
+    /** New positions alone cause no save. */
+    synchronized void remember(String cluster, @Nullable LastKnownMembers members) {
+        ClusterRecord known = record(cluster);
+        if (members != null) {
+            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), members));
+            revision += members.differsFrom(known.members()) ? 1 : 0;
+        }
+    }
+
+    /** Increases with every change that is worth saving and sharing. */
+    synchronized long revision() {
+        return revision;
+    }
+
+    /** The addresses of every cluster that this agent has had configured. */
+    public synchronized Map<String, Set<String>> addresses() {
+        return records.entrySet().stream()
+                .filter(each -> !each.getValue().addresses().isEmpty())
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, each -> each.getValue().addresses()));
+    }
+
+    /**
+     * Applies a configuration.
+     *
+     * @param addresses of each configured cluster
+     * @param successors the present name of each earlier cluster that has one
+     */
+    public synchronized void configure(Map<String, Set<String>> addresses, Map<String, String> successors) {
+        successors.forEach((earlier, present) -> {
+            ClusterRecord renamed = earlier.equals(present) ? null : records.remove(earlier);
+            if (renamed != null) {
+                renamed.observations().forEach(each -> add(present, each));
+                remember(present, renamed.members());
+            }
+        });
+        addresses.forEach(this::identify);
+        configured = Set.copyOf(addresses.keySet());
+    }
+
+    private void identify(String cluster, Set<String> addresses) {
+        ClusterRecord known = record(cluster);
+        if (!known.addresses().equals(addresses)) {
+            records.put(cluster, new ClusterRecord(addresses, known.observations(), known.members()));
+            revision++;
+        }
+    }
+
+    /** Stores an observation, unless a copy that is as recent is known. */
+    synchronized void add(String cluster, Observation observation) {
+        if (!record(cluster).has(observation)) {
+            extend(cluster, observation);
+            changedAt.put(observation.id(), ++revision);
+        }
+    }
+
+    /** Like {@link #add}, for an observation that has only grown a little. That causes no save and no message. */
+    synchronized void extend(String cluster, Observation observation) {
+        records.put(cluster, record(cluster).with(observation));
+    }
+
+    /**
+     * Drops what has expired.
+     *
+     * @param trustsClock whether the age of a removed cluster's record is reason enough to delete it
+     */
+    synchronized void prune(Instant now, boolean trustsClock) {
+        long oldest = now.minus(ClusterRecord.RETENTION).toEpochMilli();
+        records.replaceAll((cluster, known) -> known.pruned(now));
+        records.entrySet()
+                .removeIf(each -> trustsClock
+                        && !configured.contains(each.getKey())
+                        && each.getValue().observations().stream().allMatch(known -> known.end() < oldest));
+        changedAt
+                .keySet()
+                .retainAll(records.values().stream()
+                        .flatMap(known -> known.observations().stream())
+                        .map(Observation::id)
+                        .collect(Collectors.toSet()));
+    }
+
+    synchronized Map<String, ClusterRecord> snapshot() {
+        return new TreeMap<>(records);
+    }
+
+    /** Adds what was stored to what has been seen since. */
+    synchronized void restore(Map<String, ClusterRecord> stored) {
+        stored.forEach((cluster, restored) -> {
+            restored.observations().forEach(each -> add(cluster, each));
+            remember(cluster, restored.members());
+            if (!configured.contains(cluster)) {
+                identify(cluster, restored.addresses());
+            }
+        });
+    }
+
+    /** The oldest changes after the cursor, including those that came from other agents. */
+    synchronized Batch changesAfter(Cursor cursor) {
+        long known = cursor.instance().equals(instance) ? cursor.revision() : 0;
+        List<Change> pending = new ArrayList<>();
+        if (known < revision) {
+            records.forEach((cluster, each) -> each.observations().stream()
+                    .filter(observation -> revisionOf(observation) > known)
+                    .forEach(observation -> pending.add(new Change(cluster, observation))));
+        }
+        pending.sort(Comparator.comparingLong(change -> revisionOf(change.observation())));
+        int size = 0;
+        for (int i = 0; i < pending.size(); i++) {
+            size += pending.get(i).observation().size();
+            if (size > BATCH_SIZE && i > 0) {
+                Cursor next = new Cursor(instance, revisionOf(pending.get(i).observation()) - 1);
+                return new Batch(next, List.copyOf(pending.subList(0, i)));
+            }
+        }
+        return new Batch(new Cursor(instance, revision), pending);
+    }
+
+    private long revisionOf(Observation observation) {
+        return changedAt.getOrDefault(observation.id(), 0L);
+    }
+}

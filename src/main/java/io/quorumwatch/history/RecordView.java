@@ -1,0 +1,188 @@
+package io.quorumwatch.history;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.history.Intervals.Interval;
+import io.quorumwatch.history.Span.Kind;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What happened to one cluster in the 30 days up to one moment, by all its observations. It was down when any agent saw it fail, and served
+ * when one had proof and none saw it fail. All other time is unseen. Immutable.
+ */
+public final class RecordView {
+
+    /** A failover can be over this long before the first symptom of its fault. */
+    private static final Duration LEAD_TIME = Duration.ofSeconds(10);
+
+    /** Longer than a fault is pending. A warning about an expiry can be dated much earlier. */
+    private static final Duration MAX_PENDING = Duration.ofMinutes(10);
+
+    public enum State {
+        SERVING,
+        DOWN,
+        /** Down, in a maintenance window that expects an outage. */
+        PLANNED,
+        UNSEEN
+    }
+
+    public record Period(State state, Instant from, Instant until) {}
+
+    /**
+     * How a time divides. Time before monitoring began, or without a running agent, is unseen.
+     *
+     * @param planned a part of {@code down}
+     */
+    public record Uptime(Duration serving, Duration down, Duration planned, Duration unseen) {}
+
+    /**
+     * One loss of service. Only proof of service separates two.
+     *
+     * @param until when it was last seen down
+     * @param servingAt the next proof of service; null while there is none
+     * @param uptime of the time up to that proof
+     */
+    public record Outage(
+            Instant from, Instant until, @Nullable Instant servingAt, Uptime uptime) {}
+
+    private final List<Observation> observations;
+    private final Instant now;
+    private final Intervals retained;
+    private final Intervals down;
+    private final Intervals planned;
+    private final Intervals serving;
+
+    RecordView(ClusterRecord record, Instant now) {
+        observations = record.observations();
+        this.now = now;
+        retained = Intervals.between(from().toEpochMilli(), now.toEpochMilli());
+        down = Intervals.of(observations.stream().flatMap(each -> each.downtime().parts().stream()))
+                .within(retained);
+        planned = times(Kind.PLANNED).within(down);
+        serving = times(Kind.SERVING).minus(down);
+    }
+
+    /** From when an incident's periods and events count: just before its first symptom. */
+    public static Instant startOf(Incident incident) {
+        Instant earliest = incident.openedAt().minus(MAX_PENDING);
+        return incident.conditions().stream()
+                .map(IncidentCondition::since)
+                .filter(earliest::isBefore)
+                .reduce(incident.openedAt(), Instants::earlier)
+                .minus(LEAD_TIME);
+    }
+
+    public Instant from() {
+        return now.minus(ClusterRecord.RETENTION);
+    }
+
+    public Instant until() {
+        return now;
+    }
+
+    Intervals times(Kind kind) {
+        return Intervals.of(spans(kind).map(Span::interval)).within(retained);
+    }
+
+    private Stream<Span> spans(Kind kind) {
+        return observations.stream().flatMap(each -> each.spans().stream()).filter(span -> span.kind() == kind);
+    }
+
+    Intervals down() {
+        return down;
+    }
+
+    Intervals serving() {
+        return serving;
+    }
+
+    public Uptime uptime(Instant from, Instant until) {
+        long start = from.toEpochMilli();
+        long end = until.toEpochMilli();
+        long servingMs = serving.millisBetween(start, end);
+        long downMs = down.millisBetween(start, end);
+        return new Uptime(
+                Duration.ofMillis(servingMs),
+                Duration.ofMillis(downMs),
+                Duration.ofMillis(planned.millisBetween(start, end)),
+                Duration.ofMillis(Math.max(0, end - start - servingMs - downMs)));
+    }
+
+    /** Contiguous and oldest first, from the first observation to the last. */
+    public List<Period> periods() {
+        List<Interval> seen = serving.plus(down).parts();
+        if (seen.isEmpty()) {
+            return List.of();
+        }
+        Intervals all =
+                Intervals.between(seen.get(0).from(), seen.get(seen.size() - 1).until());
+        return Stream.of(
+                        periods(State.SERVING, serving),
+                        periods(State.DOWN, down.minus(planned)),
+                        periods(State.PLANNED, planned),
+                        periods(State.UNSEEN, all.minus(serving).minus(down)))
+                .flatMap(periods -> periods)
+                .sorted(Comparator.comparing(Period::from))
+                .toList();
+    }
+
+    private static Stream<Period> periods(State state, Intervals times) {
+        return times.parts().stream()
+                .map(part -> new Period(state, Instant.ofEpochMilli(part.from()), Instant.ofEpochMilli(part.until())));
+    }
+
+    /** Oldest first. */
+    public List<Outage> outages() {
+        List<Outage> outages = new ArrayList<>();
+        Instant from = null;
+        Instant until = now;
+        for (Period period : periods()) {
+            if (period.state() == State.DOWN || period.state() == State.PLANNED) {
+                from = from == null ? period.from() : from;
+                until = period.until();
+            } else if (period.state() == State.SERVING && from != null) {
+                outages.add(new Outage(from, until, period.from(), uptime(from, period.from())));
+                from = null;
+            }
+        }
+        if (from != null) {
+            outages.add(new Outage(from, until, null, uptime(from, until)));
+        }
+        return outages;
+    }
+
+    /** The members' stops and returns and the changes of leader, oldest first. */
+    public List<MemberEvent> events() {
+        return MemberEvents.merged(observations).stream()
+                .filter(event -> !event.at().isAfter(now))
+                .toList();
+    }
+
+    /** The id of the incident that was open for most of the outage; null if there was none. */
+    public @Nullable String incidentOf(Outage outage) {
+        long from = outage.from().toEpochMilli();
+        long until = outage.until().toEpochMilli();
+        return spans(Kind.INCIDENT)
+                .filter(span -> span.from() < until && span.until() > from)
+                .max(Comparator.comparingLong(
+                                (Span span) -> Math.min(until, span.until()) - Math.max(from, span.from()))
+                        .thenComparing(Span::incident))
+                .map(Span::incident)
+                .orElse(null);
+    }
+
+    /** Like {@link #startOf}, although a condition that has returned since has lost its first start. */
+    public Instant recordedStartOf(Incident incident) {
+        return spans(Kind.INCIDENT)
+                .filter(span -> span.incident().equals(incident.id()))
+                .map(span -> Instant.ofEpochMilli(span.from()))
+                .reduce(startOf(incident), Instants::earlier);
+    }
+}

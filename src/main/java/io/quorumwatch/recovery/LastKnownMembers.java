@@ -1,0 +1,106 @@
+package io.quorumwatch.recovery;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import io.quorumwatch.catalogue.runbook.RecoveryBook;
+import io.quorumwatch.state.ClusterState;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The members of a cluster as they were last seen with its data. An empty replacement does not change it until it has joined, so it still
+ * describes the lost members after they are gone. It is stored as JSON.
+ *
+ * @param at the latest scrape that it includes
+ * @param votes how many voters the cluster has, including any that the agent cannot name
+ * @param leader the member that led last; null if none has been seen leading
+ */
+public record LastKnownMembers(
+        Instant at,
+        int votes,
+        @JsonSetter(nulls = Nulls.SET) @Nullable String leader,
+        List<Entry> members) {
+
+    /** A member's place in the cluster's own list. */
+    public enum Role {
+        VOTER,
+        LEARNER,
+        NONE
+    }
+
+    /**
+     * One member. Null means unknown.
+     *
+     * @param member its configured name, or else the cluster's
+     * @param identity how the member list identifies it
+     * @param name what the cluster calls it
+     * @param id what a change of membership calls it, where the profile reads that apart from the identity
+     * @param address where its peers connect to it
+     * @param url where its clients do
+     * @param cluster the id of the cluster whose data it had
+     * @param seenAt when it had that position
+     */
+    public record Entry(
+            String member,
+            Role role,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String identity,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String name,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String id,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String address,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String url,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String cluster,
+            @JsonSetter(nulls = Nulls.SET) @Nullable Long position,
+            @JsonSetter(nulls = Nulls.SET) @Nullable Instant seenAt) {
+
+        static Entry unknown(String member) {
+            return new Entry(member, Role.NONE, null, null, null, null, null, null, null, null);
+        }
+
+        Entry with(Role next) {
+            return new Entry(member, next, identity, name, id, address, url, cluster, position, seenAt);
+        }
+
+        Entry named(String configured) {
+            return new Entry(configured, role, identity, name, id, address, url, cluster, position, seenAt);
+        }
+
+        private Entry withoutPosition() {
+            return new Entry(member, role, identity, name, id, address, url, cluster, null, null);
+        }
+    }
+
+    static final LastKnownMembers EMPTY = new LastKnownMembers(Instant.EPOCH, 0, null, List.of());
+
+    public LastKnownMembers {
+        members = List.copyOf(members);
+    }
+
+    /** Adds what the state shows. Null for a profile without recovery plans. */
+    public static @Nullable LastKnownMembers next(@Nullable LastKnownMembers stored, ClusterState state, Instant now) {
+        return RecoveryBook.of(state.plan().catalogue()).plans().isEmpty()
+                ? null
+                : new LastKnownUpdate(stored == null ? EMPTY : stored, state, now).result();
+    }
+
+    /** Whether more than positions have changed. */
+    public boolean differsFrom(@Nullable LastKnownMembers saved) {
+        return saved == null || !withoutPositions().equals(saved.withoutPositions());
+    }
+
+    private LastKnownMembers withoutPositions() {
+        return new LastKnownMembers(
+                Instant.EPOCH,
+                votes,
+                leader,
+                members.stream().map(Entry::withoutPosition).toList());
+    }
+
+    /** An entry without facts if the member is unknown. */
+    Entry entry(String member) {
+        return members.stream()
+                .filter(entry -> entry.member().equals(member))
+                .findFirst()
+                .orElseGet(() -> Entry.unknown(member));
+    }
+}

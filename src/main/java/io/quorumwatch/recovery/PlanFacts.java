@@ -1,0 +1,133 @@
+package io.quorumwatch.recovery;
+
+import io.quorumwatch.bus.Durations;
+import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Data;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
+import io.quorumwatch.config.ClusterOptions;
+import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.recovery.Survey.Member;
+import io.quorumwatch.recovery.Survey.Sight;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** States what a plan keeps and what it may lose. */
+record PlanFacts(Survey survey, Data data, Instant now) {
+
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    List<String> of(Loss loss, Plan plan, Member source, ClusterSnapshot cluster) {
+        List<String> facts = new ArrayList<>();
+        boolean losesWrites =
+                loss != Loss.REPLACE && !survey.where(Member::lost).isEmpty();
+        if (loss == Loss.NO_SURVIVOR) {
+            facts.add(backup(cluster));
+        } else if (loss != Loss.REPLACE) {
+            facts.add(choice(loss, plan, source));
+            survey.survivors().forEach(member -> position(member).ifPresent(facts::add));
+        }
+        if (losesWrites && loss != Loss.NO_SURVIVOR) {
+            facts.add(
+                    gap() + " More may be lost, because members can acknowledge writes after the agent's last scrape.");
+        }
+        for (Member member : survey.where(Member::lost)) {
+            if (member.sight() == Sight.EMPTY) {
+                facts.add(member.name()
+                        + " runs without the cluster's data. Anything that clients wrote to it is not kept.");
+            } else if (member.failure() != null && member.failure().kind() == RequestFailure.Kind.TIMEOUT) {
+                facts.add(member.name()
+                        + " does not respond, but its port was open. A process may still run there with its data.");
+            }
+        }
+        if (losesWrites) {
+            survey.where(member -> !member.isListed() && member.responds())
+                    .forEach(
+                            member -> facts.add(
+                                    member.name()
+                                            + " responds, but the cluster had removed it, so the plan does not use its data. Keep a copy of it."));
+        }
+        if (!survey.where(member -> member.lost() && member.sight() == Sight.SILENT)
+                .isEmpty()) {
+            facts.add(Refusals.PARTITION);
+        }
+        return facts;
+    }
+
+    private String choice(Loss loss, Plan plan, Member source) {
+        List<Member> survivors = survey.survivors();
+        if (survivors.size() == 1) {
+            return source.name() + " is the only survivor.";
+        }
+        String names = Prose.list(Survey.names(survivors));
+        if (plan.byElection()) {
+            return names + " survive. The election will choose between them.";
+        } else if (loss == Loss.FIND_NEWEST) {
+            return names + " survive, and the agent cannot tell which is newest.";
+        }
+        return names + " survive. The plan continues from " + source.name()
+                + (Survey.areComparable(survivors, data) ? ", which has the newest data." : ".");
+    }
+
+    private Optional<String> position(Member member) {
+        if (member.position() != null) {
+            return Optional.of(member.name() + " is at " + data.name() + " " + member.position() + ".");
+        }
+        return Optional.ofNullable(member.known().position()).map(position -> lastSeen(member) + ".");
+    }
+
+    private String lastSeen(Member member) {
+        return member.name() + " was at " + data.name() + " " + member.known().position() + " when last seen, at "
+                + TIME.format(Objects.requireNonNull(member.known().seenAt()));
+    }
+
+    private String gap() {
+        Optional<Member> furthest = furthest(survey.where(Member::lost));
+        Optional<Member> kept = furthest(survey.survivors());
+        if (furthest.isEmpty()) {
+            return "The agent has not seen how far the lost members were.";
+        } else if (kept.isEmpty()) {
+            return lastSeen(furthest.get()) + ".";
+        }
+        long ahead = lastPosition(furthest.get()) - lastPosition(kept.get());
+        if (ahead <= 0) {
+            return lastSeen(furthest.get()) + ", and no lost member was seen ahead of "
+                    + kept.get().name() + ".";
+        }
+        return lastSeen(furthest.get()) + ": " + (data.unit() == null ? "" : ahead + " " + data.unit() + " ")
+                + "ahead of " + (kept.get().position() == null ? "the last known position of " : "")
+                + kept.get().name() + ".";
+    }
+
+    private static Optional<Member> furthest(List<Member> members) {
+        return members.stream()
+                .filter(member -> member.known().position() != null)
+                .max(Comparator.comparingLong(PlanFacts::lastPosition));
+    }
+
+    private static long lastPosition(Member member) {
+        return Objects.requireNonNull(member.known().position());
+    }
+
+    private String backup(ClusterSnapshot cluster) {
+        return cluster.table().entries(ClusterOptions.Backup.CONDITION).stream()
+                .flatMap(entry -> Stream.ofNullable(entry.verdict().time(Figures.LAST_BACKUP_AT)))
+                .max(Comparator.naturalOrder())
+                .map(at -> "The newest backup is "
+                        + Durations.format(Math.max(0, Duration.between(at, now).toMillis())) + " old, from "
+                        + TIME.format(at) + ". It lacks every later write.")
+                .orElse("The agent knows of no backup. A backup lacks every write since it was taken.");
+    }
+}

@@ -1,0 +1,69 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.Prose;
+import io.quorumwatch.state.ObservedMember;
+import java.util.List;
+
+/** What must happen before a refused restart. Its text has no figures, so that it rarely changes. */
+public record Prerequisite(String member, String text, Action action) {
+
+    /** Derives it from the refusal and the voters whose recovery can end that. */
+    static Prerequisite of(RestartAdvice refusal, String member, List<ObservedMember> awaited, String cluster) {
+        List<String> blocking = refusal.blocking();
+        return switch (refusal.reason()) {
+            case PROFILE_CONSTRAINT,
+                    DATA_AT_RISK,
+                    AMBIGUOUS_ADDRESS,
+                    MEMBERSHIP_UNKNOWN,
+                    NO_SUCCESSOR,
+                    NEEDED_TO_COMMIT,
+                    SETTING_UNKNOWN,
+                    LAST_SERVING,
+                    MAY_BE_RUNNING ->
+                new Prerequisite(
+                        member, refusal.explanation(), Action.of(Action.Kind.INSPECT, blocking, Action.Aspect.STATUS));
+            case RESTART_UNDER_WAY ->
+                new Prerequisite(
+                        member,
+                        "First check whether " + blocking.get(0) + " is restarting, and let it finish.",
+                        Action.of(Action.Kind.INSPECT, blocking, Action.Aspect.PROCESS));
+            case CERTIFICATE_EXPIRED ->
+                new Prerequisite(
+                        member,
+                        "First renew the expired certificate of " + Prose.list(blocking) + ".",
+                        Action.of(Action.Kind.REPAIR, blocking, Action.Aspect.CERTIFICATES));
+            default -> ofClusterHealth(refusal, member, awaited, cluster);
+        };
+    }
+
+    private static Prerequisite ofClusterHealth(
+            RestartAdvice refusal, String member, List<ObservedMember> awaited, String cluster) {
+        List<String> stopped = awaited.stream()
+                .filter(ObservedMember::stopped)
+                .map(ObservedMember::name)
+                .toList();
+        if (!stopped.isEmpty()) {
+            return new Prerequisite(
+                    member, "First start " + Prose.list(stopped) + ".", Action.of(Action.Kind.START, stopped));
+        }
+        List<String> failing = awaited.stream().map(ObservedMember::name).toList();
+        if (!failing.isEmpty()) {
+            return new Prerequisite(
+                    member,
+                    "First check the process, log and network of " + Prose.list(failing) + ".",
+                    Action.of(
+                            Action.Kind.INSPECT,
+                            failing,
+                            Action.Aspect.PROCESS,
+                            Action.Aspect.LOG,
+                            Action.Aspect.NETWORK));
+        }
+        String text = refusal.reason() == RestartAdvice.Reason.MAJORITY_AT_RISK
+                ? "First plan for an interruption, because no connected majority is known to remain without " + member
+                        + "."
+                : "First run `quorumwatch safe-to-restart " + cluster + " " + member
+                        + "`, which says what blocks the restart and when that ends.";
+        return new Prerequisite(member, text, Action.of(Action.Kind.INSPECT, List.of(member), Action.Aspect.STATUS));
+    }
+}

@@ -1,0 +1,48 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.catalogue.RestartPolicy.Refusal;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Reachability;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Evaluates the refusals that a profile declares.
+ *
+ * @param recommending the causes of the situations that permit the target's restart
+ */
+record ProfileRefusals(ClusterState state, ObservedMember target, List<String> recommending, Instant now) {
+
+    /** A refusal that applies, and the members whose signal exceeds its threshold. */
+    record Match(Refusal refusal, List<String> members, String message) {}
+
+    Optional<Match> first(Stream<Refusal> refusals) {
+        return refusals.filter(this::isInForce)
+                .flatMap(refusal -> match(refusal).stream())
+                .findFirst();
+    }
+
+    /** A situation that the refusal lists accepts its price. Where that is a risk to data, only an outage justifies it. */
+    private boolean isInForce(Refusal refusal) {
+        boolean accepted = recommending.stream().anyMatch(refusal.unless()::contains)
+                && (!refusal.protectsData() || state.service(now).fails());
+        return !accepted && (!refusal.onlyWithLeader() || !state.leaders(now).isEmpty());
+    }
+
+    private Optional<Match> match(Refusal refusal) {
+        List<String> members = (refusal.anyMember() ? state.members() : List.of(target))
+                .stream()
+                        .filter(member -> member.reachability(now) != Reachability.REFUSED)
+                        .filter(member -> member.signals().get(refusal.signal())
+                                > refusal.above().in(state.plan()))
+                        .map(ObservedMember::name)
+                        .sorted()
+                        .toList();
+        return members.stream()
+                .findFirst()
+                .map(first -> new Match(refusal, members, state.plan().text().render(refusal.message(), first)));
+    }
+}

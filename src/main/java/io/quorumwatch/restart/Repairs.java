@@ -1,0 +1,167 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.RestartPolicy.Fault;
+import io.quorumwatch.catalogue.RestartPolicy.Repair;
+import io.quorumwatch.health.MemberState;
+import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Service;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds the profile's repairs that a member needs. These restarts are approved without a quorum check.
+ *
+ * @param permitting the situations that permit the target's restart
+ */
+record Repairs(
+        ClusterState state,
+        ObservedMember target,
+        RestartQuorum quorum,
+        RestartConditions conditions,
+        List<Situation> permitting,
+        Instant now) {
+
+    /** A rollout takes the quorum only with a later member than its first. */
+    private static final Duration ROLLOUT = Duration.ofMinutes(10);
+
+    Optional<Repair> needed() {
+        return RestartPolicy.of(state.plan().catalogue()).repairs().stream()
+                .filter(repair ->
+                        repair.fault() == Fault.UNRESPONSIVE ? hangsInAnOutage() : target.up() && needs(repair))
+                .findFirst();
+    }
+
+    /** The repairs that name a permitting situation. They apply in an outage while no other voter is away, so one member restarts at a time. */
+    List<Repair> permitted() {
+        return RestartPolicy.of(state.plan().catalogue()).repairs().stream()
+                .filter(repair ->
+                        permitting.stream().anyMatch(each -> each.cause().equals(repair.cause())))
+                .filter(this::mayRun)
+                .toList();
+    }
+
+    private boolean mayRun(Repair repair) {
+        if (Cause.MEMBER_FROZEN.equals(repair.cause()) && now.isBefore(quorum.targetFailureConfirmedAt())) {
+            // A member that has just resumed needs no restart.
+            return false;
+        }
+        boolean mayBoot = repair.despite().contains(Condition.MEMBER_BOOTING.key());
+        // Where service needs every member, a proven fault of one stops it before any stall is measured.
+        boolean stopsService = state.plan().serviceNeeds().everyMember() && hasProvenFault();
+        return (state.service(now).fails() || conditions.roundsAreStalled() || stopsService)
+                && quorum.voters().stream()
+                        .allMatch(voter -> voter.up() && (mayBoot || quorum.role(voter) != MemberState.BOOTING));
+    }
+
+    boolean explains(Verdict verdict) {
+        return permitting.stream().anyMatch(each -> each.explains().contains(verdict.condition()));
+    }
+
+    /** Whether a proven fault of the target itself needs its restart. */
+    boolean hasProvenFault() {
+        return permitting.stream()
+                .anyMatch(each -> each.proven() && each.subjects().contains(target.name()));
+    }
+
+    boolean isNeededFor(Fault fault) {
+        return needed().filter(repair -> repair.fault() == fault).isPresent();
+    }
+
+    /** Whether the member presented an expired certificate to the latest client check. */
+    boolean presentsExpiredCertificate() {
+        return target.checks().stream().anyMatch(check -> check.fault() == ClientCheck.Fault.CERTIFICATE_EXPIRED);
+    }
+
+    /**
+     * Whether the verdict does not block the repair. In an outage, neither does a condition that is over, or that is unknown while a peer is
+     * down, as at each of its crashes. An active one that puts data at risk does, unless the repair lists it.
+     */
+    boolean tolerates(Repair repair, Verdict verdict) {
+        if (repair.despite().contains(verdict.condition())) {
+            return true;
+        }
+        if (repair.fault() == Fault.MISCONFIGURED && verdict.state() == VerdictState.UNKNOWN) {
+            // Most conditions cannot be evaluated without a leader.
+            return !conditions.isDataAtRisk(verdict);
+        }
+        boolean hiddenByCrash = verdict.state() == VerdictState.UNKNOWN
+                && !quorum.voters().stream().allMatch(ObservedMember::up);
+        if (hiddenByCrash && (repair.fault() == Fault.CERTIFICATE_EXPIRED || repair.fault() == Fault.UNRESPONSIVE)) {
+            return true;
+        }
+        return state.service(now).fails()
+                && !conditions.isDataAtRisk(verdict)
+                && ((verdict.recovering() && verdict.severity() != Severity.CRITICAL)
+                        || (hiddenByCrash && quorum.voters().stream().noneMatch(Repairs::mayLeadUnseen)));
+    }
+
+    /** When a majority hangs, each would otherwise wait for the others.  */
+    private boolean hangsInAnOutage() {
+        return hasProvenFault()
+                && !target.up()
+                && state.service(now).fails()
+                && state.leaders(now).isEmpty()
+                && state.picture(now).presence(target.name()).isGone()
+                && !now.isBefore(quorum.targetFailureConfirmedAt());
+    }
+
+    /** Only another restart undoes a bad change. A voter that does not respond would explain the outage without one. */
+    private boolean restartedIntoAnOutage() {
+        Service service = state.service(now);
+        Instant startedAt = target.lifecycle().startedAt();
+        Instant downSince = service.since();
+        return service.reason() == Service.Reason.NO_LEADER
+                && startedAt != null
+                && downSince != null
+                && startedAt.isAfter(downSince.minus(ROLLOUT))
+                && !now.isBefore(Instants.later(startedAt, downSince).plus(RestartQuorum.LASTING_FAILURE))
+                && state.leaders(now).isEmpty()
+                && quorum.voters().stream().filter(ObservedMember::up).count() >= quorum.votes();
+    }
+
+    private boolean needs(Repair repair) {
+        if (repair.fault() == Fault.MISCONFIGURED) {
+            return restartedIntoAnOutage();
+        }
+        if (repair.fault() == Fault.CERTIFICATE_EXPIRED) {
+            // A peer may be starting or crashing, because it cannot join before this member has a valid certificate.
+            return presentsExpiredCertificate()
+                    && state.service(now).fails()
+                    && quorum.voters().stream().noneMatch(Repairs::mayLeadUnseen);
+        }
+        String signal = repair.signal();
+        return !target.signals().isTrue(Signal.LEADS)
+                && ((signal != null && target.signals().get(signal) > 0)
+                        || repair.conditions().stream()
+                                .anyMatch(key -> conditions.state(key, target.name()) == VerdictState.FIRING)
+                        || (repair.fault() == Fault.FAILING && failsBesideAServingLeader()));
+    }
+
+    /** The refusals that protect a leader's unstored data need its current signals. */
+    private static boolean mayLeadUnseen(ObservedMember voter) {
+        return !voter.up() && !voter.stopped() && !voter.signals().isFalse(Signal.LEADS);
+    }
+
+    /** No other voter may be away, so that members restart one at a time. */
+    private boolean failsBesideAServingLeader() {
+        ObservedMember leader = state.soleLeader(now);
+        return leader != null
+                && !now.isBefore(quorum.targetFailureConfirmedAt())
+                && quorum.serving().contains(leader)
+                && target.current(Signal.COMMIT_INDEX) <= leader.current(Signal.COMMIT_INDEX)
+                && quorum.voters().stream().allMatch(voter -> voter.up() && quorum.role(voter) != MemberState.BOOTING);
+    }
+}

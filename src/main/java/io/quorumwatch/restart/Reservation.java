@@ -1,0 +1,141 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.config.Pod;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Serving;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The exclusive right to restart one member of a cluster.
+ *
+ * @param holder a name that the caller chose
+ * @param processStart the member's start time when the reservation was made, in seconds by its own clock; null if it exports none
+ * @param approval null unless the Kubernetes guard made it; agents up to 0.3.0 neither set nor forward it
+ */
+public record Reservation(
+        String cluster,
+        String member,
+        String holder,
+        Instant from,
+        Instant until,
+        @Nullable Double processStart,
+        @Nullable PodApproval approval) {
+
+    /**
+     * The guard's permission to remove one pod. Something else may still refuse the removal.
+     *
+     * @param eviction whether disruption budgets apply to it, unlike to a deletion
+     * @param permanent whether the pod will not be replaced
+     * @param cordoned whether the pod's node was cordoned; agents up to 0.4.0 neither set nor forward it
+     */
+    public record PodApproval(String podUid, boolean eviction, boolean permanent, boolean cordoned) {
+
+        public PodApproval(String podUid, boolean eviction, boolean permanent) {
+            this(podUid, eviction, permanent, false);
+        }
+
+        /** Whether this pod replaces one of a drained node and fits no other node, as with a local volume. */
+        public boolean waitsForNode(Pod pod) {
+            return cordoned
+                    && isReplacedBy(pod)
+                    && pod.state() == Pod.State.PENDING
+                    && pod.detail().startsWith("Unschedulable");
+        }
+
+        /** Whether this is the approved pod, and its deletion has not begun. */
+        public boolean isUnusedBy(@Nullable Pod pod) {
+            return pod != null && podUid.equals(pod.uid()) && !pod.terminating();
+        }
+
+        /** Whether this pod of the same name has taken the place of the approved one. */
+        public boolean isReplacedBy(Pod pod) {
+            return pod.uid() != null && !podUid.equals(pod.uid());
+        }
+    }
+
+    /** A process's start time is computed from the host's boot time, which can shift by a second. */
+    private static final double START_TIME_JITTER_SECONDS = 1.5;
+
+    public Reservation(
+            String cluster, String member, String holder, Instant from, Instant until, @Nullable Double processStart) {
+        this(cluster, member, holder, from, until, processStart, null);
+    }
+
+    /** A reservation of a member as it runs in this state. */
+    public static Reservation of(ClusterState state, String member, String holder, Instant from, Instant until) {
+        ObservedMember observed = state.member(member);
+        double start = observed == null ? Double.NaN : observed.signals().get(Signal.START_TIME);
+        return new Reservation(
+                state.plan().watched(), member, holder, from, until, Double.isFinite(start) ? start : null);
+    }
+
+    /** Whether both cannot be held at once. The same holder may reserve the same member again. */
+    public boolean excludes(Reservation other) {
+        return cluster.equals(other.cluster) && !(member.equals(other.member) && holder.equals(other.holder));
+    }
+
+    /** Whether the member has restarted since the reservation was made, and serves, under its name or as a new pod. */
+    public boolean isFulfilled(ClusterState state, Instant now) {
+        ObservedMember observed = state.member(member);
+        if (observed == null) {
+            return hasSuccessor(state, now);
+        }
+        if (!isBack(state, observed, now)) {
+            return false;
+        }
+        // The start time also shows a restart that happened before this agent watched the cluster.
+        Instant seenStarting = observed.lifecycle().startedAt();
+        return processStart != null
+                ? observed.signals().get(Signal.START_TIME) > processStart + START_TIME_JITTER_SECONDS
+                : seenStarting != null && seenStarting.isAfter(from);
+    }
+
+    /** A learner never serves clients. An alarm outlasts a restart, and may need all members to restart before it can be cleared. */
+    private static boolean isBack(ClusterState state, ObservedMember member, Instant now) {
+        Serving serving = state.serving(member.name(), now);
+        return serving.serves()
+                || serving.reason() == Serving.Reason.LEARNER
+                || (serving.reason() == Serving.Reason.UNHEALTHY
+                        && member.status().alarmed()
+                        && state.service(now).fails());
+    }
+
+    /** Says why it blocks another restart. */
+    public String describe() {
+        return holder + " has reserved the restart of " + member + " until " + until
+                + ", or until it has restarted and serves.";
+    }
+
+    /**
+     * Whether the pods that appeared since the reservation all serve. Discovery can drop a name before its successor serves or even
+     * exists, and a reservation stores no id that would say which of them it is.
+     */
+    private boolean hasSuccessor(ClusterState state, Instant now) {
+        List<ObservedMember> added = state.members().stream()
+                .filter(each -> each.config().pod() != null)
+                .filter(each -> Objects.requireNonNullElse(each.connectivity().firstScrapeAt(), Instant.MAX)
+                        .isAfter(from))
+                .toList();
+        if (added.isEmpty() || !added.stream().allMatch(each -> isBack(state, each, now))) {
+            return false;
+        }
+        if (added.size() < state.members().size()) {
+            return true;
+        }
+        // To an agent that has started since, every pod is new.
+        return state.membership().voters().size() >= state.membership().votes()
+                && added.stream().anyMatch(each -> each.signals().get(Signal.START_TIME) > from.toEpochMilli() / 1e3);
+    }
+
+    /** The reservation under its JSON field names. */
+    public Map<String, Object> fields() {
+        return new TreeMap<>(Map.of("member", member, "holder", holder, "until", until.toString()));
+    }
+}

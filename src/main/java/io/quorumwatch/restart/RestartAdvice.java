@@ -1,0 +1,216 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.Word;
+import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.state.ClusterState;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether a member can be restarted now, and why. Missing evidence counts against a restart.
+ *
+ * <p>The promise: a voter is approved only if the cluster's own counts agree that it is not running, or if the cluster serves and those that remain
+ * form a quorum with an eligible leader and the followers that it needs to commit. A restart that an incident recommends needs that quorum
+ * too, but the cluster need not serve. Only a repair that the profile declares is exempt. In an outage, a running member is approved only on
+ * evidence that it needs the restart. Repairs run one at a time, and none overrides the protection of data.
+ *
+ * @param voters the number of voters, including those that are not configured
+ * @param majority how many of them a quorum needs
+ * @param remaining how many voters are known to serve and to stay connected to each other during the restart
+ * @param failureTolerance how many more voters can fail now
+ * @param leads whether the member is the leader, so that its restart causes an election
+ * @param blocking the conditions or members behind the reason, sorted
+ * @param explanation the reason in one or two sentences
+ * @param warnings what a safe restart still interrupts, or what must follow it
+ * @param causesOutage whether the approved restart stops a service that clients still use
+ * @param nextStep for a refusal, the step that ends the present fault; null if there is none
+ */
+public record RestartAdvice(
+        boolean safe,
+        Reason reason,
+        int voters,
+        int majority,
+        int remaining,
+        long failureTolerance,
+        boolean leads,
+        List<String> blocking,
+        String explanation,
+        List<String> warnings,
+        boolean causesOutage,
+        @Nullable String nextStep) {
+
+    /** Why a restart is safe or unsafe. */
+    public enum Reason implements Word {
+        NOT_LOOKED_YET(false),
+        STALE(false),
+        NOT_CAUGHT_UP(false),
+        CONDITION_TRUE(false),
+        UNKNOWN(false),
+        NO_VOTE(true),
+        NO_SINGLE_LEADER(false),
+        MAJORITY_AT_RISK(false),
+        ALREADY_DOWN(true),
+        TOLERATED(true),
+        AMBIGUOUS_ADDRESS(false),
+        MEMBERSHIP_UNKNOWN(false),
+        NOT_SERVING(false),
+        CERTIFICATE_EXPIRED(false),
+        PROFILE_CONSTRAINT(false),
+        REPAIRS_MEMBER(true),
+        RESERVED(false),
+        UNSTABLE(false),
+        ALREADY_FAILING(true),
+        NO_SUCCESSOR(false),
+        NEEDED_TO_COMMIT(false),
+        SETTING_UNKNOWN(false),
+        MAY_BE_RUNNING(false),
+        RECOMMENDED(true),
+        LAST_SERVING(false),
+        DATA_AT_RISK(false),
+        RESTART_UNDER_WAY(false);
+
+        private final boolean safe;
+
+        Reason(boolean safe) {
+            this.safe = safe;
+        }
+
+        boolean isSafe() {
+            return safe;
+        }
+
+        /** Whether it approves a restart because that ends a fault. */
+        public boolean isRepair() {
+            return this == REPAIRS_MEMBER || this == RECOMMENDED || this == ALREADY_FAILING;
+        }
+
+        @Override
+        public String word() {
+            return Word.super.word().replace('_', '-');
+        }
+    }
+
+    public RestartAdvice {
+        blocking = List.copyOf(blocking);
+        warnings = List.copyOf(warnings);
+    }
+
+    /** Advice without an outage or a next step. */
+    public RestartAdvice(
+            boolean safe,
+            Reason reason,
+            int voters,
+            int majority,
+            int remaining,
+            long failureTolerance,
+            boolean leads,
+            List<String> blocking,
+            String explanation,
+            List<String> warnings) {
+        this(
+                safe,
+                reason,
+                voters,
+                majority,
+                remaining,
+                failureTolerance,
+                leads,
+                blocking,
+                explanation,
+                warnings,
+                false,
+                null);
+    }
+
+    /**
+     * The advice from scheduled scrapes and probes, as in a replay.
+     *
+     * @throws IllegalArgumentException if the cluster has no such member
+     */
+    public static RestartAdvice of(ClusterSnapshot cluster, String name, Instant now) {
+        return of(cluster, name, now, Instant.MIN);
+    }
+
+    /** The advice from scrapes and probes that started at {@code notBefore} or later; older ones give {@link Reason#STALE}. */
+    public static RestartAdvice of(ClusterSnapshot cluster, String name, Instant now, Instant notBefore) {
+        return of(cluster, name, now, notBefore, DcsHealth.UNKNOWN);
+    }
+
+    /** The same, with the health of the cluster's DCS. The other methods treat it as unknown. */
+    public static RestartAdvice of(
+            ClusterSnapshot cluster, String name, Instant now, Instant notBefore, DcsHealth dcs) {
+        return of(cluster, name, now, notBefore, dcs, null);
+    }
+
+    /** The same, with the cluster's open incident, whose situations may permit the restart. */
+    public static RestartAdvice of(
+            ClusterSnapshot cluster,
+            String name,
+            Instant now,
+            Instant notBefore,
+            DcsHealth dcs,
+            @Nullable Incident incident) {
+        List<Situation> situations = incident == null ? List.of() : Situation.of(incident);
+        return new RestartCheck(cluster.state(), cluster.verdicts(), situations, dcs, name, now).advise(notBefore);
+    }
+
+    static RestartAdvice of(ClusterState state, List<Verdict> verdicts, String name, Instant now) {
+        return new RestartCheck(state, verdicts, List.of(), DcsHealth.UNKNOWN, name, now).advise(Instant.MIN);
+    }
+
+    /** This advice, turned into a refusal by another caller's reservation. */
+    public RestartAdvice refusedBy(Reservation held) {
+        return new RestartAdvice(
+                false,
+                Reason.RESERVED,
+                voters,
+                majority,
+                remaining,
+                failureTolerance,
+                leads,
+                List.of(held.member()),
+                held.describe(),
+                List.of());
+    }
+
+    /** The explanation followed by the warnings or the next step, so that a client that shows only this text misses nothing. */
+    public String message() {
+        return (explanation + " " + (nextStep == null ? String.join(" ", warnings) : "Next step: " + nextStep)).strip();
+    }
+
+    /** The advice under its JSON field names. */
+    public Map<String, Object> fields() {
+        Map<String, Object> fields = new HashMap<>(Map.of(
+                "safe",
+                safe,
+                "reason",
+                reason.word(),
+                "blocking",
+                blocking,
+                "failure_tolerance",
+                failureTolerance,
+                "voters",
+                voters,
+                "majority",
+                majority,
+                "remaining",
+                remaining,
+                "leads",
+                leads,
+                "message",
+                message(),
+                "warnings",
+                warnings));
+        fields.put("causes_outage", causesOutage);
+        if (nextStep != null) {
+            fields.put("next_step", nextStep);
+        }
+        return Map.copyOf(fields);
+    }
+}

@@ -1,0 +1,62 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.state.ClusterState;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Restart advice for the steps of one evaluation. It decides once for each member, exactly as {@link RestartAdvice} does. */
+public final class RestartApprovals {
+
+    private record Decision(@Nullable Prerequisite prerequisite, String price) {}
+
+    private final Map<String, Decision> decisions = new HashMap<>();
+    private final Function<String, Decision> decide;
+
+    public RestartApprovals(
+            ClusterState state,
+            Supplier<List<Verdict>> verdicts,
+            List<Situation> situations,
+            DcsHealth dcs,
+            Instant now) {
+        decide = member -> {
+            if (state.member(member) == null) {
+                return new Decision(null, "");
+            }
+            RestartCheck check = new RestartCheck(state, verdicts.get(), situations, dcs, member, now);
+            RestartAdvice advice = check.advise(Instant.MIN);
+            return advice.safe()
+                    ? new Decision(null, check.price())
+                    : new Decision(
+                            Prerequisite.of(
+                                    advice,
+                                    member,
+                                    check.awaitedVoters(),
+                                    state.plan().watched()),
+                            "");
+        };
+    }
+
+    /** Returns what must come before the restart of the first of these members; empty if any of them may restart now. */
+    public Optional<Prerequisite> prerequisite(List<String> choices) {
+        boolean refused = !choices.isEmpty()
+                && choices.stream().allMatch(member -> decision(member).prerequisite() != null);
+        return refused ? Optional.ofNullable(decision(choices.get(0)).prerequisite()) : Optional.empty();
+    }
+
+    /** Returns the sentence that says what the member's approved restart stops; empty if service continues or has stopped already. */
+    public String price(String member) {
+        return decision(member).price();
+    }
+
+    private Decision decision(String member) {
+        return decisions.computeIfAbsent(member, decide);
+    }
+}

@@ -1,0 +1,49 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** What the restart of a running member can still lose while its cluster is down. */
+record RestartCost(ClusterState state, ObservedMember target, RestartQuorum quorum, Instant now) {
+
+    /** Whether the member answers reads that need no leader. */
+    boolean answersReads() {
+        return reads().isPresent();
+    }
+
+    /** Whether it is the only one of several replicas that responds. The others' disks may be gone, unless one keeps starting. */
+    boolean holdsLastCopy() {
+        List<ObservedMember> present = quorum.replicas().stream()
+                .filter(member -> member.up() || quorum.startsWithin(member, Duration.ofMinutes(1)) > 1)
+                .toList();
+        return quorum.votes() > 1 && target.up() && present.equals(List.of(target));
+    }
+
+    /** For a person who knows of a reason to restart the member that the agent cannot see. */
+    String describe() {
+        List<String> sentences = new ArrayList<>(List.of("Nothing shows that " + target.name() + " needs a restart."));
+        if (state.leaders(now).isEmpty()) {
+            reads().ifPresent(reads -> sentences.add(state.plan().text().render(reads.message(), target.name())));
+        }
+        if (holdsLastCopy()) {
+            sentences.add(lastCopy());
+        }
+        sentences.add("If you are undoing a change, keep its data and restart it without approval.");
+        return String.join(" ", sentences);
+    }
+
+    String lastCopy() {
+        return "Only " + target.name() + " responds, so its data may be the last copy: back it up first.";
+    }
+
+    private Optional<RestartPolicy.Reads> reads() {
+        return Optional.ofNullable(RestartPolicy.of(state.plan().catalogue()).readsWithoutLeader())
+                .filter(reads -> target.up() && target.signals().get(reads.signal()) > 0);
+    }
+}

@@ -1,0 +1,67 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** What an approved restart of a running member still interrupts, or what must come before or after it. */
+record RestartWarnings(
+        ClusterState state, ObservedMember target, Repairs repairs, RestartConditions conditions, Instant now) {
+
+    List<String> all() {
+        List<String> warnings = new ArrayList<>();
+        if (repairs.presentsExpiredCertificate()) {
+            warnings.add("Renew the certificates of all members first: the agent cannot see their files.");
+        }
+        if (repairs.isNeededFor(RestartPolicy.Fault.MISCONFIGURED)) {
+            warnings.add(
+                    "Restart it only to undo or correct a change, and keep its data. If it is still loading that, let it finish.");
+        }
+        declared().forEach(warning -> warnings.add(state.plan().text().render(warning.message(), target.name())));
+        if (causesOutage()) {
+            warnings.add("This restart causes an outage, which pages if it lasts, even with --silence.");
+        }
+        if (policy().needsDcs(target.signals()) && DcsHealth.nameIn(state.plan()) == null) {
+            warnings.add(
+                    "The DCS was not checked: make sure that it accepts writes, or name its cluster in the parameter dcs.");
+        }
+        return warnings;
+    }
+
+    /** Open connections outlast an expired certificate, but not the restart that replaces it. */
+    boolean causesOutage() {
+        if (repairs.isNeededFor(RestartPolicy.Fault.CERTIFICATE_EXPIRED)) {
+            return true;
+        }
+        boolean indispensable =
+                new Providers(state, now).isIndispensable(target) || declared().anyMatch(RestartPolicy.Warning::outage);
+        return indispensable && !state.service(now).fails() && !conditions.roundsAreStalled();
+    }
+
+    /** The profile's description of the outage that the restart causes; empty if it causes none. */
+    String price() {
+        return declared()
+                .filter(warning -> warning.outage() && causesOutage())
+                .map(warning -> state.plan().text().render(warning.message(), target.name()))
+                .collect(Collectors.joining(" "));
+    }
+
+    private Stream<RestartPolicy.Warning> declared() {
+        return policy().warnings().stream()
+                .filter(warning -> warning.roles().isEmpty()
+                        || warning.roles().contains(target.config().role()))
+                .filter(warning -> warning.signal() == null
+                        || target.signals().get(warning.signal())
+                                > warning.above().in(state.plan()));
+    }
+
+    private RestartPolicy policy() {
+        return RestartPolicy.of(state.plan().catalogue());
+    }
+}

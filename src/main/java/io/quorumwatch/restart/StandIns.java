@@ -1,0 +1,45 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Providers;
+import java.time.Instant;
+import java.util.List;
+
+/** Where any one member is enough for service: the other members that the target's clients can use instead. */
+record StandIns(ClusterState state, ObservedMember target, Instant now) {
+
+    /** A member whose shard is unknown may belong to the target's. */
+    List<ObservedMember> all() {
+        String shard = shardSignal();
+        if (shard.isEmpty()) {
+            List<ObservedMember> providers = new Providers(state, now).all();
+            boolean interchangeable = state.plan().serviceNeeds().anyMember() && providers.contains(target);
+            return interchangeable ? others(providers) : List.of();
+        }
+        return others(state.members()).stream()
+                .filter(member -> !member.signals().has(shard) || sharesShard(member))
+                .toList();
+    }
+
+    /** Those that are known to serve. */
+    List<ObservedMember> serving() {
+        Providers providers = new Providers(state, now);
+        return all().stream()
+                .filter(member -> providers.serves(member) && (shardSignal().isEmpty() || sharesShard(member)))
+                .toList();
+    }
+
+    private boolean sharesShard(ObservedMember member) {
+        return member.signals().get(shardSignal()) == target.signals().get(shardSignal());
+    }
+
+    private List<ObservedMember> others(List<ObservedMember> members) {
+        return members.stream().filter(member -> !member.equals(target)).toList();
+    }
+
+    private String shardSignal() {
+        return RestartPolicy.of(state.plan().catalogue()).shard();
+    }
+}

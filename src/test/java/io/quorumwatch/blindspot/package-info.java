@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.blindspot;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.health.blindspot;
-
-import org.jspecify.annotations.NullMarked;
