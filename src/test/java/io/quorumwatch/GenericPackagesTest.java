@@ -79,7 +79,7 @@ class GenericPackagesTest {
                 }
             }
         }
-        assertThat(found).containsKeys("Agent.java", "profile/raft.yaml");
+        assertThat(found).containsKeys("Agent.java", "profile/raft/raft.yaml");
         found.values().removeIf(List::isEmpty);
         assertThat(found).isEmpty();
     }

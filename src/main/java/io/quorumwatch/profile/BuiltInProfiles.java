@@ -150,14 +150,15 @@ final class BuiltInProfiles {
         }
     }
 
-    /** Loads {@code NAME.yaml}, with {@code NAME-runbook.yaml} and {@code NAME-recovery.yaml} if they exist. */
+    /** Loads {@code NAME.yaml} from the folder {@code NAME}, with {@code NAME-runbook.yaml} and {@code NAME-recovery.yaml} if they exist. */
     static ProfileLayer layer(String name) {
-        ProfileNode root = Objects.requireNonNull(resource(name + ".yaml"), name);
-        return new ProfileLayer(name, root, resource(name + "-runbook.yaml"), resource(name + "-recovery.yaml"));
+        ProfileNode root = Objects.requireNonNull(resource(name, ".yaml"), name);
+        return new ProfileLayer(name, root, resource(name, "-runbook.yaml"), resource(name, "-recovery.yaml"));
     }
 
-    private static @Nullable ProfileNode resource(String file) {
-        try (InputStream in = BuiltInProfiles.class.getResourceAsStream(file)) {
+    private static @Nullable ProfileNode resource(String name, String suffix) {
+        String file = name + suffix;
+        try (InputStream in = BuiltInProfiles.class.getResourceAsStream(name + "/" + file)) {
             return in == null ? null : ProfileNode.parse(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
