@@ -75,6 +75,8 @@ signals:
   term: [{request: status, field: /timeline}]
   commit-index:
     - {request: status, field: /xlog/location}
+    # After a restart, the received position falls back to the start of its WAL segment.
+    - {request: status, query: "(xlog.replayed_location > xlog.received_location && xlog.replayed_location) || null"}
     - {request: status, field: /xlog/received_location, zero-is-absent: true}
     - &replayed {request: status, field: /xlog/replayed_location, zero-is-absent: true}
   # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
