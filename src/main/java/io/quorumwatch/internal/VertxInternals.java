@@ -3,6 +3,7 @@ package io.quorumwatch.internal;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
+import io.netty.handler.codec.http2.Http2Error;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
 import io.netty.util.concurrent.EventExecutor;
 import io.vertx.core.Closeable;
@@ -15,6 +16,7 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.impl.HttpClientConnection;
 import io.vertx.core.internal.ContextInternal;
@@ -24,6 +26,7 @@ import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import io.vertx.core.internal.http.WebSocketInternal;
 import io.vertx.core.internal.resolver.NameResolver;
+import io.vertx.core.net.impl.ConnectionBase;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import io.vertx.core.spi.VertxMetricsFactory;
@@ -126,6 +129,16 @@ public final class VertxInternals {
     /** Returns the position of Vert.x in the pipeline of a WebSocket. */
     public static ChannelHandlerContext channel(ServerWebSocket socket) {
         return ((WebSocketInternal) socket).channelHandlerContext();
+    }
+
+    /** Cuts a response off and discards its unsent data. With HTTP/1, Vert.x would first wait for the client to read that. */
+    public static void abort(HttpServerRequest request) {
+        boolean http1 = request.version() == HttpVersion.HTTP_1_0 || request.version() == HttpVersion.HTTP_1_1;
+        if (http1 && request.connection() instanceof ConnectionBase connection) {
+            var unused = connection.channelHandlerContext().close();
+        } else {
+            var unused = request.response().reset(Http2Error.INTERNAL_ERROR.code());
+        }
     }
 
     /** Resolves a host as a Vert.x client does. */

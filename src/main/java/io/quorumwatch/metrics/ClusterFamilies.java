@@ -43,8 +43,7 @@ final class ClusterFamilies {
                 MetricNames.SERVICE_SECONDS,
                 (samples, cluster, now) -> cluster.serviceSeconds(now)
                         .forEach((state, seconds) -> samples.add(seconds, cluster.name(), state)));
-        FAMILIES.put(MetricNames.ANSWER, AnswerFamilies::states);
-        FAMILIES.put(MetricNames.ANSWER_FIGURE, AnswerFamilies::figures);
+        FAMILIES.put(MetricNames.CLUSTER_LABELS, ClusterFamilies::labels);
         FAMILIES.put(MetricNames.MEMBER_ELECTOR, signal(Signal.ELECTOR));
         FAMILIES.put(MetricNames.CLIENTS_REGISTERED, signal(Signal.CLIENTS_REGISTERED));
         FAMILIES.put(MetricNames.MEMBER_UP, ClusterFamilies::memberUp);
@@ -94,6 +93,12 @@ final class ClusterFamilies {
         Family family = FAMILIES.get(name);
         if (family != null) {
             family.collect(samples, cluster, now);
+        }
+    }
+
+    private static void labels(FamilySamples samples, ClusterMeters cluster, Instant now) {
+        if (!cluster.labels().isEmpty()) {
+            samples.addInfo(cluster.name(), cluster.labels());
         }
     }
 

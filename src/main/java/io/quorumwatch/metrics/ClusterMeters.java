@@ -22,7 +22,6 @@ import io.quorumwatch.state.VerdictTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +55,6 @@ final class ClusterMeters {
     final Map<String, Instant> writeCheckedAt = new HashMap<>();
 
     private MeteredCluster cluster;
-    private @Nullable ClusterSnapshot snapshot;
     private @Nullable ClusterState state;
     private final ServiceTime serviceTime = new ServiceTime();
     private ServiceTimeline timeline = ServiceTimeline.EMPTY;
@@ -132,7 +130,7 @@ final class ClusterMeters {
 
     /** Reads the aggregator's current state, for the collection that follows. */
     void refresh(ClusterSnapshots clusters) {
-        snapshot = clusters.cluster(name());
+        ClusterSnapshot snapshot = clusters.cluster(name());
         state = snapshot == null ? null : snapshot.state();
         table = clusters.verdicts(name());
     }
@@ -154,8 +152,8 @@ final class ClusterMeters {
     }
 
     /** Empty for the agent itself. */
-    Optional<ClusterSnapshot> snapshot() {
-        return Optional.ofNullable(snapshot);
+    Map<String, String> labels() {
+        return state == null ? Map.of() : state.plan().cluster().options().labels();
     }
 
     void bytesRead(long more) {
@@ -221,10 +219,16 @@ final class ClusterMeters {
 
     /** The highest severity among the condition's current verdicts that match. */
     Optional<Severity> severity(String condition, Instant now, Predicate<Verdict> filter) {
-        return table.entries(condition).stream()
-                .filter(entry -> isCurrent(entry, now) && filter.test(entry.verdict()))
-                .map(entry -> entry.verdict().severity())
-                .max(Comparator.naturalOrder());
+        Severity highest = null;
+        for (VerdictEntry entry : table.entries(condition)) {
+            Severity severity = entry.verdict().severity();
+            if ((highest == null || severity.compareTo(highest) > 0)
+                    && filter.test(entry.verdict())
+                    && isCurrent(entry, now)) {
+                highest = severity;
+            }
+        }
+        return Optional.ofNullable(highest);
     }
 
     private boolean isCurrent(VerdictEntry entry, Instant now) {

@@ -12,57 +12,64 @@ import io.prometheus.metrics.model.snapshots.InfoSnapshot.InfoDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricMetadata;
 import io.prometheus.metrics.model.snapshots.MetricSnapshot;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
-/** Collects the samples of one family for one scrape. Label values follow the order of {@link MetricNames#labels()}. */
+/**
+ * Collects the samples of one family. Label values follow the order of {@link MetricNames#labels()}. An instance that is kept between
+ * scrapes reuses label sets and unchanged samples. Not thread-safe, but its snapshots are immutable.
+ */
 final class FamilySamples {
 
     private static final long NO_CREATED_TIMESTAMP = 0;
 
     private final MetricNames family;
-    private final String[] labelNames;
-    private final List<GaugeDataPointSnapshot> gauges = new ArrayList<>();
-    private final List<CounterDataPointSnapshot> counters = new ArrayList<>();
-    private final List<InfoDataPointSnapshot> infos = new ArrayList<>();
-    private final List<HistogramDataPointSnapshot> histograms = new ArrayList<>();
+    private final MetricMetadata metadata;
+    private final SeriesCache cache;
 
     FamilySamples(MetricNames family) {
         this.family = family;
-        labelNames = family.labels().toArray(String[]::new);
+        metadata = new MetricMetadata(family.baseName(), family.help());
+        cache = new SeriesCache(family.labels());
+    }
+
+    /** Begins the next scrape. Series that are not added again disappear. */
+    void begin() {
+        cache.begin();
     }
 
     void add(double value, String... labelValues) {
-        Labels labels = Labels.of(labelNames, labelValues);
-        switch (family.type()) {
-            case GAUGE -> gauges.add(new GaugeDataPointSnapshot(value, labels, null));
-            case COUNTER -> counters.add(new CounterDataPointSnapshot(value, labels, null, NO_CREATED_TIMESTAMP));
-            case INFO -> infos.add(new InfoDataPointSnapshot(labels));
-            case HISTOGRAM -> throw new IllegalArgumentException(family.fullName() + " is a histogram");
+        SeriesCache.Series series = cache.next(labelValues);
+        if (series.sample == null || Double.compare(series.value, value) != 0) {
+            series.sample = switch (family.type()) {
+                case GAUGE -> new GaugeDataPointSnapshot(value, series.labels, null);
+                case COUNTER -> new CounterDataPointSnapshot(value, series.labels, null, NO_CREATED_TIMESTAMP);
+                case INFO -> new InfoDataPointSnapshot(series.labels);
+                case HISTOGRAM -> throw new IllegalArgumentException(family.fullName() + " is a histogram");
+            };
+            series.value = value;
         }
     }
 
     void add(Histogram histogram, String... labelValues) {
-        histograms.add(new HistogramDataPointSnapshot(
-                histogram.buckets(),
-                histogram.sum(),
-                Labels.of(labelNames, labelValues),
-                Exemplars.EMPTY,
-                NO_CREATED_TIMESTAMP));
+        SeriesCache.Series series = cache.next(labelValues);
+        series.sample = new HistogramDataPointSnapshot(
+                histogram.buckets(), histogram.sum(), series.labels, Exemplars.EMPTY, NO_CREATED_TIMESTAMP);
+    }
+
+    /** Adds a cluster's info sample, with labels that the family does not declare. */
+    void addInfo(String cluster, Map<String, String> labels) {
+        SeriesCache.Series series = cache.next(cluster);
+        series.sample = new InfoDataPointSnapshot(
+                series.labels.merge(Labels.of(List.copyOf(labels.keySet()), List.copyOf(labels.values()))));
     }
 
     MetricSnapshot snapshot() {
         return switch (family.type()) {
-            case GAUGE -> new GaugeSnapshot(metadata(""), gauges);
-            case COUNTER -> new CounterSnapshot(metadata("_total"), counters);
-            case INFO -> new InfoSnapshot(metadata("_info"), infos);
-            case HISTOGRAM -> new HistogramSnapshot(metadata(""), histograms);
+            case GAUGE -> new GaugeSnapshot(metadata, cache.finish(GaugeDataPointSnapshot.class));
+            case COUNTER -> new CounterSnapshot(metadata, cache.finish(CounterDataPointSnapshot.class));
+            case INFO -> new InfoSnapshot(metadata, cache.finish(InfoDataPointSnapshot.class));
+            case HISTOGRAM -> new HistogramSnapshot(metadata, cache.finish(HistogramDataPointSnapshot.class));
         };
-    }
-
-    /** The exposition writer appends the suffix of the type itself. */
-    private MetricMetadata metadata(String suffix) {
-        String name = family.fullName();
-        return new MetricMetadata(name.substring(0, name.length() - suffix.length()), family.help());
     }
 }

@@ -13,6 +13,11 @@ public enum MetricNames {
     PROCESS_START_TIME(
             Type.GAUGE, "process_start_time_seconds", "Start time of the agent in seconds since the Unix epoch."),
     CLUSTER_INFO(Type.INFO, "cluster_info", "Profile of the cluster; always 1.", "watched", "profile"),
+    CLUSTER_LABELS(
+            Type.INFO,
+            "cluster_labels_info",
+            "Has each configured label of the cluster; always 1. Absent without labels.",
+            "watched"),
     COMPONENT_STATUS(
             Type.GAUGE,
             "component_status",
@@ -340,6 +345,11 @@ public enum MetricNames {
     /** The name as it stands in queries, prefix and {@code _total} included. */
     public String fullName() {
         return fullName;
+    }
+
+    /** The name in a registry. The exposition writers append the suffix of the type. */
+    String baseName() {
+        return fullName.replaceFirst("_(total|info)$", "");
     }
 
     /** The names of its labels, in the order in which their values are passed. */

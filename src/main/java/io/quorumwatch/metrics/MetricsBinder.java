@@ -2,6 +2,7 @@ package io.quorumwatch.metrics;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.registry.PrometheusScrapeRequest;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
@@ -12,7 +13,6 @@ import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.util.ArrayList;
@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +41,7 @@ public final class MetricsBinder extends VerticleBase {
     private final Map<String, MessageConsumer<?>> subscriptions = new HashMap<>();
     private final List<MultiCollector> included = new CopyOnWriteArrayList<>();
     private Collection<MeteredCluster> watched;
-    private volatile @Nullable PageQueue pages;
+    private volatile @Nullable SnapshotQueue snapshots;
     private @Nullable CollectorRegistration registration;
 
     /**
@@ -48,7 +49,7 @@ public final class MetricsBinder extends VerticleBase {
      *
      * @param ledger belongs to the verticle from then on
      * @param watched what is watched at first
-     * @param registry receives the agent's families, and is what {@link #page} renders
+     * @param registry receives the agent's families, and is what {@link #snapshot} reads
      * @param clock the time at which ages are counted
      */
     public MetricsBinder(
@@ -69,16 +70,16 @@ public final class MetricsBinder extends VerticleBase {
         var doubt = bus.<AgentDoubt>localConsumer(Addresses.DOUBT, message -> ledger.doubt(message.body()));
         var incidents = bus.<Incident>localConsumer(Addresses.INCIDENT, message -> ledger.incident(message.body()));
         var tables = LocalChannel.TABLES.subscribe(bus, change -> ledger.count(change.update()));
-        registration = CollectorRegistration.register(registry, this::collect);
-        pages = new PageQueue(context, registration.registry());
+        registration = CollectorRegistration.register(registry, new AllFamilies());
+        snapshots = new SnapshotQueue(context, registration.registry().getPrometheusRegistry());
         return Future.all(
                 health.completion(), doubt.completion(), incidents.completion(), tables.completion(), subscribe());
     }
 
     @Override
     public Future<?> stop() {
-        PageQueue queue = pages;
-        pages = null;
+        SnapshotQueue queue = snapshots;
+        snapshots = null;
         if (queue != null) {
             queue.close();
         }
@@ -102,15 +103,15 @@ public final class MetricsBinder extends VerticleBase {
     }
 
     /**
-     * The page as it is now: it tells everything that had happened before the call. The future fails with {@link PageQueue.Unavailable} when
-     * nobody writes pages; it is completed on the caller's context. The buffer is shared and must not be changed.
+     * Takes a snapshot that has everything that happened before the call. The future completes on the caller's context, and fails with
+     * {@link SnapshotQueue.Unavailable} unless this is deployed.
      */
-    public Future<Buffer> page(MetricsFormat format, boolean gzip) {
-        PageQueue queue = pages;
+    Future<MetricSnapshots> snapshot(MetricsLevel level) {
+        SnapshotQueue queue = snapshots;
         if (queue == null) {
-            return Future.failedFuture(new PageQueue.Unavailable());
+            return Future.failedFuture(new SnapshotQueue.Unavailable());
         }
-        return OnContext.run(context, () -> queue.ask(format, gzip));
+        return OnContext.run(context, () -> queue.request(level));
     }
 
     /** Exports the families of another thread-safe collector together with the ledger's. May be called before deployment. */
@@ -118,11 +119,20 @@ public final class MetricsBinder extends VerticleBase {
         included.add(collector);
     }
 
-    private MetricSnapshots collect() {
-        return new MetricSnapshots(Stream.concat(
-                        ledger.collect(clock.wall()).stream(),
-                        included.stream().flatMap(collector -> collector.collect().stream()))
-                .toList());
+    private final class AllFamilies implements MultiCollector {
+
+        @Override
+        public MetricSnapshots collect() {
+            return collect(name -> true, null);
+        }
+
+        @Override
+        public MetricSnapshots collect(Predicate<String> names, @Nullable PrometheusScrapeRequest request) {
+            return new MetricSnapshots(Stream.concat(
+                            ledger.collect(clock.wall(), names).stream(),
+                            included.stream().flatMap(collector -> collector.collect(names).stream()))
+                    .toList());
+        }
     }
 
     private Future<Void> subscribe() {

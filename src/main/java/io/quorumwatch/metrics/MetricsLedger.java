@@ -16,10 +16,11 @@ import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ public final class MetricsLedger {
     private final AgentLedger agent;
     private final ClusterSnapshots snapshots;
     private final Map<String, ClusterMeters> clusters = new ConcurrentHashMap<>();
+    private final Map<MetricNames, FamilySamples> kept = new EnumMap<>(MetricNames.class);
     private volatile @Nullable HealthReport health;
 
     /**
@@ -122,14 +124,17 @@ public final class MetricsLedger {
         agent.forget(family, firstLabelValue);
     }
 
-    /** Takes a snapshot of all families. The series of one cluster are consistent with each other. */
-    MetricSnapshots collect(Instant now) {
+    /** Takes a snapshot of the families whose base names match. The series of one cluster are consistent with each other. */
+    synchronized MetricSnapshots collect(Instant now, Predicate<String> names) {
         Map<MetricNames, FamilySamples> families = new EnumMap<>(MetricNames.class);
         for (MetricNames family : MetricNames.values()) {
-            families.put(family, new FamilySamples(family));
+            if (names.test(family.baseName())) {
+                families.put(family, kept.computeIfAbsent(family, FamilySamples::new));
+            }
         }
+        families.values().forEach(FamilySamples::begin);
         families.forEach(agent::collect);
-        collectComponents(Objects.requireNonNull(families.get(MetricNames.COMPONENT_STATUS)));
+        Optional.ofNullable(families.get(MetricNames.COMPONENT_STATUS)).ifPresent(this::collectComponents);
         // The library sorts samples by their labels, which is cheaper when they are partly in order.
         for (String watched : new TreeSet<>(clusters.keySet())) {
             in(watched, cluster -> {

@@ -23,6 +23,7 @@ import io.quorumwatch.internal.Version;
 import io.quorumwatch.log.EventLog;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.maintenance.MaintenanceSchedule;
+import io.quorumwatch.metrics.AnswerCollector;
 import io.quorumwatch.metrics.MetricsBinder;
 import io.quorumwatch.metrics.MetricsLedger;
 import io.quorumwatch.notify.Notifier;
@@ -81,6 +82,7 @@ final class Outputs {
                 new AgentIdentity(id, Version.TEXT, clock.wall()), snapshot, clusterSnapshots, clock);
         metrics = new MetricsBinder(
                 new MetricsLedger(Version.TEXT, id, clock.wall(), clusterSnapshots), List.of(), registry, clock);
+        metrics.include(new AnswerCollector(new AnswerMetrics(clusterSnapshots, clock)::read));
         selfReport = new SelfReport(health, self, metrics);
         journal = new Journal(stateDirectory, id, selfReport, clock);
         inFleet = transport != null;

@@ -120,13 +120,19 @@ paths:
       tags: [probes]
       summary: The agent's metrics for Prometheus
       description: Text 0.0.4 or OpenMetrics 1.0 by `Accept`, compressed when `Accept-Encoding` allows gzip.
+      parameters:
+        - name: level
+          in: query
+          description: "`basic` has what the generated rules need. The dashboards need `full`."
+          schema: {type: string, enum: [basic, full], default: full}
       responses:
         "200":
           description: The metrics.
           content:
             text/plain: {schema: {type: string}}
             application/openmetrics-text: {schema: {type: string}}
-        "503": {description: Metrics are temporarily unavailable.}
+        "400": {description: The level is unknown.}
+        "503": {description: "The agent is starting or stopping, or has too many requests for metrics."}
   /api/v1/clusters:
     get:
       tags: [clusters]

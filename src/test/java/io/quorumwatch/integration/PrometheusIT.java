@@ -23,17 +23,28 @@ class PrometheusIT {
     @Test
     void prometheusScrapesBothFormatsAndPromtoolFindsNothingWrongDuringAFault() {
         try (EtcdCluster etcd = EtcdCluster.start(3);
-                AgentProcess agent = AgentProcess.run(etcd.configuration("kv"));
+                AgentProcess agent = AgentProcess.run(etcd.configuration("kv") + "    labels: {team: storage}\n");
                 AcceptOverride text = AcceptOverride.of(page(agent), TEXT);
                 AcceptOverride openMetrics = AcceptOverride.of(page(agent), OPEN_METRICS);
+                AcceptOverride basicText = AcceptOverride.of(basic(agent), TEXT);
+                AcceptOverride basicOpenMetrics = AcceptOverride.of(basic(agent), OPEN_METRICS);
                 PrometheusServer prometheus = PrometheusServer.start(Map.of(
-                        "as-it-likes", page(agent), "text", text.address(), "openmetrics", openMetrics.address()))) {
+                        "as-it-likes",
+                        page(agent),
+                        "text",
+                        text.address(),
+                        "openmetrics",
+                        openMetrics.address(),
+                        "basic-text",
+                        basicText.address(),
+                        "basic-openmetrics",
+                        basicOpenMetrics.address()))) {
             Eventually.passes("each format was scraped many times in a row", Waiting.LIMIT, () -> {
                 assertThat(prometheus.query("min_over_time(up[10s]) == 1 and count_over_time(up[10s]) >= 8"))
-                        .hasSize(3);
+                        .hasSize(5);
                 assertThat(prometheus.query("quorumwatch_member_up{watched=\"kv\"} == 1"))
-                        .hasSize(9);
-                assertThat(prometheus.targets()).hasSize(3).allSatisfy(target -> {
+                        .hasSize(15);
+                assertThat(prometheus.targets()).hasSize(5).allSatisfy(target -> {
                     assertThat(target.health()).isEqualTo("up");
                     assertThat(target.lastError()).isEmpty();
                 });
@@ -43,8 +54,22 @@ class PrometheusIT {
                             .query("count by (job) ({__name__=~\"quorumwatch_.*\"})")
                             .values())
                     .as("series in each format")
-                    .hasSize(3)
+                    .hasSize(5)
                     .allSatisfy(series -> assertThat(series).isGreaterThan(20));
+
+            assertThat(prometheus
+                            .query("count by (job) ({watched='kv', job=~'basic.*'})")
+                            .values())
+                    .hasSize(2)
+                    .allSatisfy(series -> assertThat(series).isBetween(70.0, 100.0));
+            assertThat(prometheus.query("count by (job) (quorumwatch_condition_firing{watched='kv'} == 0) > 20"))
+                    .hasSize(5);
+            assertThat(prometheus
+                            .query(
+                                    "quorumwatch_leaders * on (instance, watched) group_left (team) quorumwatch_cluster_labels_info")
+                            .keySet())
+                    .hasSize(5)
+                    .allMatch(labels -> labels.path("team").asText().equals("storage"));
 
             etcd.kill(0);
             Eventually.passes(
@@ -70,8 +95,15 @@ class PrometheusIT {
             Answer page = agent.http().get("/metrics", "Accept", OPEN_METRICS);
             assertThat(page.headers().firstValue("Content-Type"))
                     .hasValueSatisfying(type -> assertThat(type).startsWith("application/openmetrics-text"));
-            assertThat(page.body()).endsWith("# EOF\n");
+            assertThat(page.body())
+                    .contains("quorumwatch_answer{")
+                    .doesNotContain("quorumwatch_cluster_labels")
+                    .endsWith("# EOF\n");
         }
+    }
+
+    private static URI basic(AgentProcess agent) {
+        return agent.http().base().resolve("/metrics?level=basic");
     }
 
     private static URI page(AgentProcess agent) {

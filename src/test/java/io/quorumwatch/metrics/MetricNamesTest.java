@@ -32,13 +32,15 @@ class MetricNamesTest {
 
     @Test
     void theReferenceTableIsCurrent() throws IOException {
-        StringBuilder table = new StringBuilder("| Metric | Type | Labels | Meaning |\n|---|---|---|---|\n");
+        StringBuilder table =
+                new StringBuilder("| Metric | Type | Labels | Basic | Meaning |\n|---|---|---|---|---|\n");
         for (MetricNames name : MetricNames.values()) {
-            table.append("| `%s` | %s | %s | %s |"
+            table.append("| `%s` | %s | %s | %s | %s |"
                             .formatted(
                                     name.fullName(),
                                     name.type().name().toLowerCase(Locale.ROOT),
                                     String.join(", ", name.labels()),
+                                    MetricsLevel.BASIC.includes(name.baseName()) ? "yes" : "",
                                     name.help()))
                     .append('\n');
         }
@@ -54,6 +56,17 @@ class MetricNamesTest {
                 .as("regenerate with: UPDATE_DOCS=1 ./mvnw test -Dtest=MetricNamesTest")
                 .contains(table)
                 .isEqualTo(expected);
+    }
+
+    /** A level has all series of a family or none, so the rules then evaluate alike. */
+    @Test
+    void theBasicLevelHasEveryFamilyThatTheGeneratedRulesRead() throws IOException {
+        String rules = Files.readString(Path.of("conf/helm/quorumwatch/files/rules.yaml"));
+
+        assertThat(MetricNames.values())
+                .filteredOn(family -> rules.contains(family.fullName()))
+                .contains(MetricNames.CONDITION_FIRING, MetricNames.SERVICE_SECONDS, MetricNames.FLEET_REPLICAS)
+                .allMatch(family -> MetricsLevel.BASIC.includes(family.baseName()));
     }
 
     @ParameterizedTest

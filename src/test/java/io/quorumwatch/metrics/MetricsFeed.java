@@ -194,7 +194,7 @@ final class MetricsFeed {
 
     String page(MetricsFormat format) {
         PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
-        MultiCollector collector = () -> ledger.collect(now);
+        MultiCollector collector = () -> ledger.collect(now, name -> true);
         registry.getPrometheusRegistry().register(collector);
         return registry.scrape(format.contentType());
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -18,6 +19,7 @@ import io.quorumwatch.testing.Aggregators;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Context;
@@ -34,7 +36,9 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.WebSocketClient;
 import io.vertx.ext.web.Router;
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
@@ -173,7 +177,7 @@ class MetricsPageVertxTest {
     }
 
     @Test
-    void keepsTwoAgentsWithOneRegistryApart() throws TimeoutException {
+    void keepsTwoAgentsWithOneRegistryApart() throws TimeoutException, IOException {
         MetricsBinder second = new MetricsBinder(
                 new MetricsLedger("0.1.0", "watcher-2", MetricsFeed.START, snapshots),
                 List.of(),
@@ -182,9 +186,9 @@ class MetricsPageVertxTest {
         assertThat(within(vertx.deployVerticle(second))).isNotNull();
 
         assertThat(registry.scrape()).contains("watcher-1").doesNotContain("watcher-2");
-        assertThat(within(second.page(MetricsFormat.TEXT, false)).toString())
-                .contains("watcher-2")
-                .doesNotContain("watcher-1");
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        new MetricsBody(within(second.snapshot(MetricsLevel.FULL)), MetricsFormat.TEXT, false).writeTo(text);
+        assertThat(text.toString(StandardCharsets.UTF_8)).contains("watcher-2").doesNotContain("watcher-1");
     }
 
     @Test
@@ -258,46 +262,48 @@ class MetricsPageVertxTest {
     }
 
     @Test
-    void writesOnePageForAllWhoAskWhileAnotherIsBeingWritten() throws TimeoutException {
-        Promise<List<Future<Buffer>>> asked = Promise.promise();
+    void concurrentRequestsShareASnapshot() throws TimeoutException {
+        Promise<List<Future<MetricSnapshots>>> asked = Promise.promise();
         // A worker completes each page. The only one that there is waits until all have asked.
         CountDownLatch allHaveAsked = new CountDownLatch(1);
         Future<Boolean> held = vertx.executeBlocking(() -> allHaveAsked.await(10, TimeUnit.SECONDS));
         binder.feed(ledger -> {
-            asked.complete(Stream.generate(() -> binder.page(MetricsFormat.TEXT, false))
+            asked.complete(Stream.generate(() -> binder.snapshot(MetricsLevel.FULL))
                     .limit(10)
                     .toList());
             binder.feed(later -> allHaveAsked.countDown());
         });
-        List<Future<Buffer>> answers = within(asked.future());
+        List<Future<MetricSnapshots>> answers = within(asked.future());
         assertThat(within(held)).isTrue();
-        Buffer first = within(answers.get(0));
-        Buffer shared = within(answers.get(1));
+        MetricSnapshots first = within(answers.get(0));
+        MetricSnapshots shared = within(answers.get(1));
         assertThat(shared).isNotSameAs(first);
-        for (Future<Buffer> answer : answers.subList(2, answers.size())) {
+        for (Future<MetricSnapshots> answer : answers.subList(2, answers.size())) {
             assertThat(within(answer)).isSameAs(shared);
         }
         assertThat(pages).hasValue(2);
     }
 
     @Test
-    void writesAPageOfItsOwnForEachFormat() throws TimeoutException {
-        Promise<List<Future<Buffer>>> asked = Promise.promise();
-        binder.feed(ledger -> asked.complete(List.of(
-                binder.page(MetricsFormat.TEXT, false),
-                binder.page(MetricsFormat.TEXT, true),
-                binder.page(MetricsFormat.OPENMETRICS, false))));
-        for (Future<Buffer> answer : within(asked.future())) {
-            assertThat(within(answer).length()).isPositive();
-        }
-        assertThat(pages).hasValue(3);
+    void theBasicLevelLeavesOutDetailsOfClustersOnly() throws TimeoutException {
+        publish(reading(Map.of(Signal.LEADS, 1.0)));
+        HttpProbe http = new HttpProbe(URI.create("http://127.0.0.1:" + port));
+
+        assertThat(http.get("/metrics?level=basic").body())
+                .contains("quorumwatch_member_up{", "quorumwatch_info{", "vertx_")
+                .doesNotContain("quorumwatch_scrapes_total");
+        assertThat(http.get("/metrics?level=Full").body()).contains("quorumwatch_scrapes_total");
+        assertThat(List.of("", "extensive", "basic%20", "basic&level=full", "%00", "%E2%80%8Bbasic"))
+                .allSatisfy(level -> assertThat(http.get("/metrics?level=" + level))
+                        .returns(400, HttpProbe.Answer::status)
+                        .returns("level must be either basic or full\n", HttpProbe.Answer::body));
     }
 
     @Test
     void answers503WhileNobodyWritesPages() throws TimeoutException {
         assertThat(within(vertx.undeploy(deployment))).isNull();
         assertThat(get("*/*", "identity").response().statusCode()).isEqualTo(503);
-        assertThatThrownBy(() -> within(binder.page(MetricsFormat.TEXT, true))).hasMessageContaining("not running");
+        assertThatThrownBy(() -> within(binder.snapshot(MetricsLevel.FULL))).hasMessageContaining("not running");
     }
 
     private Instant beginPage() {
