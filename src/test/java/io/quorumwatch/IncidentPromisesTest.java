@@ -26,6 +26,7 @@ import io.quorumwatch.replay.HealthChange;
 import io.quorumwatch.replay.PinnedResults;
 import io.quorumwatch.replay.ReadinessPromise;
 import io.quorumwatch.replay.RecordingFiles;
+import io.quorumwatch.replay.RefusalPromise;
 import io.quorumwatch.replay.RepairPromise;
 import io.quorumwatch.replay.Replay;
 import io.quorumwatch.replay.Replayed;
@@ -155,6 +156,7 @@ class IncidentPromisesTest {
         });
         replay.showAdvice(change -> {
             adviceChanges.add(change);
+            RefusalPromise.check(change.advice());
             pinned.add(change);
         });
         replay.showMessages(pinned::add);
@@ -264,6 +266,7 @@ class IncidentPromisesTest {
 
     private void check(Incident incident) {
         StepPromise.neverWaitsInAnOutage(incident);
+        RefusalPromise.check(incident);
         assertThat(incident.situations().isEmpty())
                 .as("an open incident has a row: %s", incident)
                 .isEqualTo(incident.resolved());

@@ -69,7 +69,9 @@ public record IncidentFact(
         /** They have been down for the agent at some time in this incident, without a response of their own. */
         WAS_UNREACHABLE,
         /** Their fault has ended as the detail says, in the words of its runbook. */
-        ENDED;
+        ENDED,
+        /** The member was stopped for the cause in the detail, which a plain start would bring back. It has not rejoined since. */
+        FENCED;
 
         /** Whether it is an event, and not a state. */
         public boolean isChange() {

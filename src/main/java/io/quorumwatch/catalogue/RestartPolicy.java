@@ -81,7 +81,8 @@ public record RestartPolicy(
      * @param anyMember whether the signal counts on any member, instead of only on the one to be restarted
      * @param onlyWithLeader whether it counts only while the cluster has a leader
      * @param protectsData whether it also applies to a stopped member, to every repair and to every pod that the guard reviews
-     * @param unless in an outage, it does not apply to a member that the step of one of these causes restarts
+     * @param unless in an outage, it does not apply to a member that the step of one of these causes restarts. An entry
+     *     {@code signal.NAME} waives it while the affected members and the leader report that signal
      */
     public record Refusal(
             String signal,
@@ -266,7 +267,7 @@ public record RestartPolicy(
                     threshold(item.get("above"), catalogue),
                     item.has("protects-data") && item.get("protects-data").flag(),
                     item.get("unless").items().stream()
-                            .map(cause -> cause(cause, catalogue))
+                            .map(entry -> waiver(entry, catalogue))
                             .collect(Collectors.toUnmodifiableSet())));
         }
         return List.copyOf(refusals);
@@ -313,6 +314,17 @@ public record RestartPolicy(
     /** A misspelled signal would silently disable a safety check. */
     private static String signal(ProfileNode node, Catalogue catalogue) {
         if (!catalogue.hasSignal(node.text())) {
+            throw node.invalid("a signal of this profile");
+        }
+        return node.text();
+    }
+
+    private static String waiver(ProfileNode node, Catalogue catalogue) {
+        String prefix = "signal.";
+        if (!node.text().startsWith(prefix)) {
+            return cause(node, catalogue);
+        }
+        if (!catalogue.hasSignal(node.text().substring(prefix.length()))) {
             throw node.invalid("a signal of this profile");
         }
         return node.text();

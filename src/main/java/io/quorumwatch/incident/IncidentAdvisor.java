@@ -23,7 +23,6 @@ import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartApprovals;
 import java.time.Instant;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,7 +43,7 @@ public final class IncidentAdvisor {
     private final CaseFile file;
     private final ErrorBarrier barrier;
     private final CauseRanking causes;
-    private List<Situation> earlier = List.of();
+
     private Set<Object> choices = Set.of();
     private @Nullable Advice restored;
     private Instant restoredUntil = Instant.MIN;
@@ -61,7 +60,6 @@ public final class IncidentAdvisor {
      */
     public Advice resume(Incident incident, Instant now) {
         causes.earlier().restore(incident, now);
-        earlier = Situation.of(incident);
         boolean withheld = incident.situations().stream().anyMatch(Situation::disruptive)
                 || incident.causes().stream()
                         .anyMatch(cause -> cause.disruptive()
@@ -102,10 +100,11 @@ public final class IncidentAdvisor {
         List<Verdict> firing = active.stream()
                 .filter(verdict -> !Condition.CLUSTER_NOT_READY.isOf(verdict))
                 .toList();
-        Map<String, String> fenced = fence();
+        Map<String, String> fenced = fence(facts, now);
         List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, dcs, now, barrier);
         hypotheses.removeIf(causes.earlier()::contradicts);
-        hypotheses.removeIf(each -> each.cause().equals(Cause.MEMBER_STOPPED) && fenced.containsKey(each.subject()));
+        hypotheses.removeIf(
+                each -> fenced.containsKey(each.subject()) && !file.runbook().keepsStopped(each.cause()));
         Proposal proposal = new Proposal(file, hypotheses, firing, now);
 
         Procedures procedures = new Procedures(file, now);
@@ -113,41 +112,31 @@ public final class IncidentAdvisor {
                 new Matches(new Scene(file, proposal, firing, published, impact, facts, fenced, now), procedures);
         RestartApprovals approvals =
                 new RestartApprovals(file.state(), file.verdicts()::all, matches.situations(), dcs, now);
-        earlier = matches.withSteps(approvals);
+        List<Situation> situations = matches.withSteps(approvals);
         Verdict outage = active.stream()
                 .filter(verdict -> Condition.CLUSTER_NOT_READY.isOf(verdict) && !notReady.isEmpty())
                 .findFirst()
                 .orElse(null);
-        CauseReport report = CauseReport.ofOpen(file, procedures, approvals, Situation.leading(earlier, published));
+        CauseReport report = CauseReport.ofOpen(file, procedures, approvals, Situation.leading(situations, published));
         List<RankedCause> ranked = report.of(causes.rank(proposal, matches.findings(), outage, notReady, now));
 
         Set<Object> chosen = new HashSet<>(procedures.templates());
         Stream.concat(
-                        earlier.stream().map(Situation::firstStep),
+                        situations.stream().map(Situation::firstStep),
                         ranked.stream().map(RankedCause::firstStep))
                 .filter(Objects::nonNull)
                 .forEach(step -> chosen.add(List.of(step.actions(), step.then())));
         boolean changed = !choices.isEmpty() && !choices.equals(chosen);
         choices = chosen;
-        return new Advice(earlier, ranked, changed);
+        return new Advice(situations, ranked, changed);
     }
 
-    /** Returns the members that no longer respond after a situation that said to stop them. Their stop is no fault, so nothing may start them. */
-    private Map<String, String> fence() {
-        Map<String, String> fenced = new LinkedHashMap<>();
-        for (Situation situation : earlier) {
-            if (situation.proven() && file.runbook().keepsStopped(situation.cause())) {
-                situation.subjects().stream()
-                        .flatMap(name -> Stream.ofNullable(file.member(name)))
-                        .filter(member -> member.looked()
-                                && !member.answers()
-                                && (!member.look().isUnusable() || member.look().mayBeAStandIn()))
-                        .forEach(member -> {
-                            member.markFenced();
-                            causes.earlier().forget(Cause.MEMBER_STOPPED, member.name());
-                            fenced.put(member.name(), situation.cause());
-                        });
-            }
+    /** Returns the stopped members with a fence. Their stop is no fault, so no cause may explain it, and no step may start them. */
+    private Map<String, String> fence(List<IncidentFact> facts, Instant now) {
+        Map<String, String> fenced = new Fences(file, now).stopped(facts);
+        for (String name : fenced.keySet()) {
+            Objects.requireNonNull(file.member(name)).markFenced();
+            causes.earlier().forget(Cause.MEMBER_STOPPED, name);
         }
         return fenced;
     }

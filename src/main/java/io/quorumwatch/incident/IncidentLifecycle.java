@@ -329,7 +329,10 @@ public final class IncidentLifecycle {
                 : before.impact();
         timer.update(file.state(), chores.timed(active), now);
         List<IncidentCondition> published = conditions.published();
-        List<IncidentFact> facts = facts(action == Action.RESET_HISTORY ? null : before, impact, now);
+        List<IncidentFact> observed = facts(action == Action.RESET_HISTORY ? null : before, impact, now);
+        List<IncidentFact> facts = before == null
+                ? observed
+                : barrier.call(FACT_SELECTION, () -> new Fences(file, now).addTo(observed, before), before::facts);
         List<Verdict> fired = active.stream().map(conditions::asFired).toList();
         Advice advice = barrier.call(
                 CAUSE_FINDING,

@@ -47,8 +47,6 @@ record Refusals(
                 .orElse(refusal);
         List<String> sentences = new ArrayList<>(cause.messages());
         broken.flatMap(member -> pods.pod(member.name()).flatMap(pod -> repair(member, pod)))
-                .or(() -> diagnosedStep()
-                        .filter(step -> cause.reason().equals(situation.advice().reason())))
                 .ifPresent(sentences::add);
         if (workload.intent() == Workload.Intent.ORPHAN) {
             sentences.add(

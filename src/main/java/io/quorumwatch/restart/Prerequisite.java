@@ -47,11 +47,16 @@ public record Prerequisite(String member, String text, Action action) {
             return new Prerequisite(
                     member, "First start " + Prose.list(stopped) + ".", Action.of(Action.Kind.START, stopped));
         }
+        List<String> silent = awaited.stream()
+                .filter(voter -> voter.connectivity().isSilent())
+                .map(ObservedMember::name)
+                .toList();
         List<String> failing = awaited.stream().map(ObservedMember::name).toList();
         if (!failing.isEmpty()) {
             return new Prerequisite(
                     member,
-                    "First check the process, log and network of " + Prose.list(failing) + ".",
+                    "First check the process, log and network of " + Prose.list(failing) + "."
+                            + (silent.isEmpty() ? "" : " Restore or replace " + Prose.list(silent) + "."),
                     Action.of(
                             Action.Kind.INSPECT,
                             failing,
@@ -59,11 +64,18 @@ public record Prerequisite(String member, String text, Action action) {
                             Action.Aspect.LOG,
                             Action.Aspect.NETWORK));
         }
-        String text = refusal.reason() == RestartAdvice.Reason.MAJORITY_AT_RISK
-                ? "First plan for an interruption, because no connected majority is known to remain without " + member
-                        + "."
-                : "First run `quorumwatch safe-to-restart " + cluster + " " + member
-                        + "`, which says what blocks the restart and when that ends.";
+        String blocking = Prose.list(refusal.blocking());
+        String text = switch (refusal.reason()) {
+            case MAJORITY_AT_RISK ->
+                "First plan for an interruption, because no connected majority is known to remain without " + member
+                        + ".";
+            case CONDITION_TRUE -> "First " + blocking + " must clear.";
+            case UNKNOWN -> "First the agent needs the data for " + blocking + ": see `quorumwatch check --live`.";
+            case NOT_LOOKED_YET, STALE -> "First " + blocking + " must respond to the agent in time.";
+            case NOT_CAUGHT_UP -> "First " + blocking + " must catch up.";
+            case UNSTABLE -> "First " + blocking + " must stop dropping out.";
+            default -> "First " + cluster + " must serve again.";
+        };
         return new Prerequisite(member, text, Action.of(Action.Kind.INSPECT, List.of(member), Action.Aspect.STATUS));
     }
 }

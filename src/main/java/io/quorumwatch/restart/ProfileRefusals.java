@@ -1,6 +1,8 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.RestartPolicy.Refusal;
+import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Reachability;
@@ -35,7 +37,9 @@ record ProfileRefusals(ClusterState state, ObservedMember target, List<String> r
     private Optional<Match> match(Refusal refusal) {
         List<String> members = (refusal.anyMember() ? state.members() : List.of(target))
                 .stream()
-                        .filter(member -> member.reachability(now) != Reachability.REFUSED)
+                        // A silent member keeps its data, but may have lost its role.
+                        .filter(member ->
+                                refusal.protectsData() ? member.reachability(now) != Reachability.REFUSED : member.up())
                         .filter(member -> member.signals().get(refusal.signal())
                                 > refusal.above().in(state.plan()))
                         .map(ObservedMember::name)
@@ -43,6 +47,22 @@ record ProfileRefusals(ClusterState state, ObservedMember target, List<String> r
                         .toList();
         return members.stream()
                 .findFirst()
+                .filter(first -> !isWaived(refusal, members))
                 .map(first -> new Match(refusal, members, state.plan().text().render(refusal.message(), first)));
+    }
+
+    /** A waiver needs a fresh report from each member that the refusal is about, and from any that may lead. */
+    private boolean isWaived(Refusal refusal, List<String> members) {
+        List<ObservedMember> witnesses = state.members().stream()
+                .filter(member ->
+                        members.contains(member.name()) || (member.signals().isTrue(Signal.LEADS) && !member.stopped()))
+                .toList();
+        return refusal.unless().stream()
+                .filter(entry -> entry.startsWith(Remedy.SIGNAL))
+                .map(entry -> entry.substring(Remedy.SIGNAL.length()))
+                .anyMatch(signal -> witnesses.stream()
+                        .allMatch(member -> member.up()
+                                && now.isBefore(member.staleAt())
+                                && member.signals().isTrue(signal)));
     }
 }

@@ -91,10 +91,20 @@ public record Reservation(
             return false;
         }
         // The start time also shows a restart that happened before this agent watched the cluster.
-        Instant seenStarting = observed.lifecycle().startedAt();
-        return processStart != null
-                ? observed.signals().get(Signal.START_TIME) > processStart + START_TIME_JITTER_SECONDS
-                : seenStarting != null && seenStarting.isAfter(from);
+        double start = observed.signals().get(Signal.START_TIME);
+        if (processStart != null) {
+            return start > processStart + START_TIME_JITTER_SECONDS;
+        }
+        // The first process that the agent sees is no restart. Its start time dates it, or else the closed port before
+        // it.
+        return follows(observed.lifecycle().startedAt())
+                || (Double.isFinite(start)
+                        ? start > from.toEpochMilli() / 1e3
+                        : observed.up() && follows(observed.connectivity().refusedAt()));
+    }
+
+    private boolean follows(@Nullable Instant event) {
+        return event != null && event.isAfter(from);
     }
 
     /** A learner never serves clients. An alarm outlasts a restart, and may need all members to restart before it can be cleared. */

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param explanation the reason in one or two sentences
  * @param warnings what a safe restart still interrupts, or what must follow it
  * @param causesOutage whether the approved restart stops a service that clients still use
- * @param nextStep for a refusal, the step that ends the present fault; null if there is none
+ * @param nextStep for a refusal, the step of the cluster's incident, which may be about another fault; null if there is none
  */
 public record RestartAdvice(
         boolean safe,
@@ -179,9 +179,9 @@ public record RestartAdvice(
                 List.of());
     }
 
-    /** The explanation followed by the warnings or the next step, so that a client that shows only this text misses nothing. */
+    /** The explanation followed by the warnings, so that a client that shows only this text misses nothing. */
     public String message() {
-        return (explanation + " " + (nextStep == null ? String.join(" ", warnings) : "Next step: " + nextStep)).strip();
+        return (explanation + " " + String.join(" ", warnings)).strip();
     }
 
     /** The advice under its JSON field names. */

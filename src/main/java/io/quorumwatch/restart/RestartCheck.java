@@ -73,8 +73,11 @@ final class RestartCheck {
 
     RestartAdvice advise(Instant notBefore) {
         RestartAdvice advice = checkRefusals(policy.refusals().stream().filter(RestartPolicy.Refusal::protectsData))
+                .or(this::checkFence)
                 .orElseGet(() -> checkMember(notBefore));
-        return advice.safe() && mayRun() ? checkApproval(advice.reason()).orElse(advice) : advice;
+        return advice.safe() && mayRun()
+                ? checkApproval(advice.reason()).or(this::checkCutOffReader).orElse(advice)
+                : advice;
     }
 
     /** What holds for every approval of a running member, whichever check gave it. */
@@ -88,6 +91,15 @@ final class RestartCheck {
         }
         return refuse(Reason.RESTART_UNDER_WAY, new RestartsUnderWay(state, target, quorum, now).members())
                 .or(this::checkLastCopy);
+    }
+
+    private Optional<RestartAdvice> checkFence() {
+        return fence(target)
+                .map(fence -> advice(Reason.DATA_AT_RISK, List.of(target.name()), text.fenced(fence.next())));
+    }
+
+    private Optional<RestartAdvice> checkCutOffReader() {
+        return cost.ofCutOffReader().map(price -> advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), price));
     }
 
     /** Whether there is evidence for that: a fault of its own, a step that restarts it, or a repair of the profile. */
@@ -185,22 +197,25 @@ final class RestartCheck {
         return mayRun() ? new RestartWarnings(state, target, repairs, conditions, now).price() : "";
     }
 
-    /** The voters whose recovery can end a refusal. A repair needs no quorum, and so waits for none. */
+    /** The voters whose recovery can end a refusal. A repair needs no quorum, and so waits only for those that do not respond. */
     List<ObservedMember> awaitedVoters() {
         boolean isRepair = repairs.needed().isPresent() || !repairs.permitted().isEmpty();
-        return quorum.mayVote(target) && !isRepair
-                ? quorum.unreliable().stream().filter(voter -> !isFenced(voter)).toList()
+        return quorum.mayVote(target)
+                ? quorum.unreliable().stream()
+                        .filter(voter -> fence(voter).isEmpty() && !(isRepair && voter.up()))
+                        .toList()
                 : List.of();
     }
 
-    /** Whether a plain start would bring back the fault for which the member was stopped. */
-    private boolean isFenced(ObservedMember member) {
+    /** The situation for which the member was stopped, if a plain start would bring it back. */
+    private Optional<Situation> fence(ObservedMember member) {
         Runbook runbook = Runbook.of(state.plan().catalogue());
-        return !member.up()
-                && situations.stream()
-                        .anyMatch(each -> each.proven()
-                                && each.subjects().contains(member.name())
-                                && runbook.keepsStopped(each.cause()));
+        return situations.stream()
+                .filter(each -> !member.up()
+                        && each.proven()
+                        && each.subjects().contains(member.name())
+                        && runbook.keepsStopped(each.cause()))
+                .findFirst();
     }
 
     private Optional<RestartAdvice> checkAddress() {
@@ -235,9 +250,6 @@ final class RestartCheck {
         }
         if (!quorum.targetIsDown() || isStale(target, notBefore)) {
             return Optional.empty();
-        }
-        if (isFenced(target)) {
-            return Optional.of(advice(Reason.ALREADY_DOWN, List.of(), text.fenced()));
         }
         return Optional.of(quorum.mayVote(target) ? advice(Reason.ALREADY_DOWN, List.of()) : nonVoter());
     }
@@ -377,6 +389,9 @@ final class RestartCheck {
         List<String> leaders = leaders();
         if (leaders.size() != 1) {
             return Optional.of(advice(Reason.NO_SINGLE_LEADER, leaders.isEmpty() ? voters(voter -> true) : leaders));
+        }
+        if (quorum.votes() == 1 && quorum.voters().equals(List.of(target)) && target.up()) {
+            return Optional.of(advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), text.onlyWriter()));
         }
         return refuse(Reason.NOT_SERVING, voters(voter -> !voter.equals(target) && quorum.failsClients(voter)))
                 .or(() -> refuse(

@@ -1,16 +1,21 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** What the restart of a running member can still lose while its cluster is down. */
+/** What the restart of a running member can still lose while it has no leader. */
 record RestartCost(ClusterState state, ObservedMember target, RestartQuorum quorum, Instant now) {
+
+    /** Above 0 on a member whose reads return after a restart only once it has heard a leader. */
+    private static final String STALE_READS = "stale-reads";
 
     /** Whether the member answers reads that need no leader. */
     boolean answersReads() {
@@ -36,6 +41,21 @@ record RestartCost(ClusterState state, ObservedMember target, RestartQuorum quor
         }
         sentences.add("If you are undoing a change, keep its data and restart it without approval.");
         return String.join(" ", sentences);
+    }
+
+    /** Empty unless the member is cut off from a leader, and has clients that a restart would fail for as long as that lasts. */
+    Optional<String> ofCutOffReader() {
+        boolean cutOff = state.serving(target.name(), now).reason() == Serving.Reason.CUT_OFF
+                || target.signals().isFalse(Signal.HEARS_LEADER);
+        return reads().filter(reads -> cutOff
+                        && target.signals().get(STALE_READS) > 0
+                        && !state.leaders(now).isEmpty())
+                .map(reads -> state.plan()
+                        .text()
+                        .render(
+                                "{member} is cut off from the {term:leader}. " + reads.message()
+                                        + " This ends when it has rejoined. If that takes a restart, first move its clients, and restart it without approval.",
+                                target.name()));
     }
 
     String lastCopy() {

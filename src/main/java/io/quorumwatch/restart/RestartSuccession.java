@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks what a count of voters does not show: that the members that remain include a leader, and the followers that it needs to commit.
@@ -29,11 +30,54 @@ record RestartSuccession(
     private static final String SPARE_VOTERS = "spare-voters";
     private static final String MAX_TAKEOVER_LAG = "max-takeover-lag";
 
+    /** Above 0 on a member whose restart will raise a setting that must not be lower on a follower than on its leader. */
+    private static final String RAISE_PENDING = "raise-pending";
+
+    /** The leader's attribute with the comma-separated identities of the followers that it waits for, and would not replace. */
+    private static final String AWAITED_FOLLOWERS = "awaited-followers";
+
     /** The explanation may contain terminology placeholders, and {@code {member}} for the member to be restarted. */
     record Obstacle(Reason reason, List<ObservedMember> members, String explanation) {}
 
     Optional<Obstacle> check(ObservedMember leader) {
-        return checkVotes(leader).or(this::checkUnverifiedLearners).or(() -> checkRoles(leader));
+        return checkVotes(leader)
+                .or(this::checkUnverifiedLearners)
+                .or(() -> checkRoles(leader))
+                .or(() -> checkAwaited(leader))
+                .or(() -> checkOrder(leader));
+    }
+
+    /** A follower that no longer confirms commits has stopped them already, and may need the restart. */
+    private Optional<Obstacle> checkAwaited(ObservedMember leader) {
+        boolean awaited = Stream.ofNullable(leader.status().attributes().get(AWAITED_FOLLOWERS))
+                .flatMap(names -> Stream.of(names.split(",", -1)))
+                .anyMatch(name -> name.equalsIgnoreCase(target.identity()));
+        if (!awaited
+                || target.current(Signal.CAN_CONFIRM) == 0
+                || state.service(now).fails()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Obstacle(
+                        Reason.NEEDED_TO_COMMIT,
+                        List.of(target),
+                        "Writes would stop without {member}: each commit waits for it, and no other {term:follower} would take its place."
+                                + hint(Signal.CONFIRMATIONS_NEEDED)
+                                + " This ends when the setting names another running {term:follower} too, or no longer names {member}."));
+    }
+
+    private Optional<Obstacle> checkOrder(ObservedMember leader) {
+        List<ObservedMember> pending = remaining.stream()
+                .filter(member -> member.signals().isTrue(RAISE_PENDING))
+                .toList();
+        if (!leader.equals(target) || !target.signals().isTrue(RAISE_PENDING) || pending.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(new Obstacle(
+                Reason.PROFILE_CONSTRAINT,
+                pending,
+                "The restart of {member} applies a raised setting, and {term:followers} with the lower value would then fail. Restart "
+                        + names(pending) + " first."));
     }
 
     /** Without a member list, only the leader's failure tolerance shows whether a configured learner really had no vote. */

@@ -50,7 +50,10 @@ final class RestartText {
                         + disputedVotes();
             case ALREADY_DOWN -> target.name() + " is not running, so starting it cannot reduce availability.";
             case ALREADY_FAILING ->
-                target.name() + " serves no clients ("
+                target.name()
+                        + (state.readiness(target.name(), now).forClients().serves()
+                                ? " only answers reads ("
+                                : " serves no clients (")
                         + (RestartQuorum.failedToStart(target)
                                 ? "failed to start"
                                 : state.serving(target.name(), now).label())
@@ -104,6 +107,11 @@ final class RestartText {
                 + ", so service stops while it restarts. Plan for that interruption first, and restart it without approval.";
     }
 
+    String onlyWriter() {
+        return target.name() + render(" is the only voter, so the {term:cluster} pauses while it restarts.")
+                + " Plan for that interruption first, and restart it without approval.";
+    }
+
     String unprovenHang() {
         return "The agent cannot tell whether " + target.name()
                 + " hangs or is only out of its reach. If you find it hung, keep its data and restart it without approval.";
@@ -114,10 +122,11 @@ final class RestartText {
                 + explain(Reason.TOLERATED, List.of());
     }
 
-    String fenced() {
+    String fenced(String procedure) {
         return target.name()
-                + " is not running. Do not start it as it is, because its fault would return: follow `quorumwatch explain "
-                + state.plan().watched() + "`.";
+                + render(
+                        " acted as a second {term:leader}. Do not start it as it is. This ends when it follows the {term:leader},")
+                + " or is no longer watched. The steps to rejoin it need no approval. " + procedure;
     }
 
     String spreads(String changed) {

@@ -54,6 +54,8 @@ record RestartWarnings(
 
     private Stream<RestartPolicy.Warning> declared() {
         return policy().warnings().stream()
+                // A silent member may have lost the role for which its restart would be an outage.
+                .filter(warning -> target.up() || warning.signal() == null || !warning.outage())
                 .filter(warning -> warning.roles().isEmpty()
                         || warning.roles().contains(target.config().role()))
                 .filter(warning -> warning.signal() == null

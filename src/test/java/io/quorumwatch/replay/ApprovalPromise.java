@@ -11,13 +11,9 @@ import io.quorumwatch.state.Providers;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 
 /** No restart is approved against what the members themselves report. */
 public final class ApprovalPromise {
-
-    private static final Pattern END = Pattern.compile(
-            "(?i)this ends|until| first\\b|\\b(run `|check its|give each|set the|retry after|restore any)");
 
     private ApprovalPromise() {}
 
@@ -37,9 +33,7 @@ public final class ApprovalPromise {
                     .anyMatch(other ->
                             !other.name().equals(member) && other.signals().isTrue(Signal.LEADS));
         }
-        if (!advice.safe()) {
-            assertThat(advice.message()).containsPattern(END);
-        }
+        RefusalPromise.check(advice);
     }
 
     public static void check(ClusterState state, Function<String, RestartAdvice> advice) {

@@ -25,7 +25,9 @@ class HarmlessAdviceTest {
     void netsysElectorMayRestartOnceStorageWorksAgain() {
         Replayed replayed = Replayed.of("recordings/netsy/conflicting-retries");
 
-        assertThat(replayed.adviceAt(40, "node-3").message()).contains("Repair the storage first");
+        // Its writes are synchronous, so it holds no record that object storage lacks.
+        assertThat(replayed.adviceAt(40, "node-3").message())
+                .contains("Repair object storage or the credentials of node-3 first");
         assertApproved(replayed, "node-3", 60, Replayed.END);
         assertThat(replayed.firingAt(Replayed.END)).doesNotContain("object-storage-failing");
         assertThat(replayed.adviceAt(Replayed.END, "node-1").safe()).isFalse();
@@ -56,11 +58,14 @@ class HarmlessAdviceTest {
     }
 
     @Test
-    void adviceDoesNotCallTheStartOfAFencedServerHarmless() {
+    void aFencedServerIsRefusedWithTheStepsToRejoin() {
         assertThat(Replayed.of("recordings/consul/own-cluster").advice())
-                .filteredOn(change -> change.advice().reason() == RestartAdvice.Reason.ALREADY_DOWN)
-                .last()
-                .satisfies(change -> assertThat(change.advice().message()).contains("Do not start it as it is"));
+                .filteredOn(change -> change.advice().message().contains("Do not start it as it is"))
+                .isNotEmpty()
+                .noneMatch(change -> change.advice().safe());
+        RestartAdvice advice = Replayed.of("recordings/zookeeper/standalone").adviceAt(150, "zk-1");
+        assertThat(advice.reason()).isEqualTo(RestartAdvice.Reason.DATA_AT_RISK);
+        assertThat(advice.message()).contains("need no approval", "Restore the `server.N` lines");
     }
 
     @Test

@@ -37,12 +37,12 @@ class OnlyRemedyTest {
     }
 
     @Test
-    void aRefusalIncludesTheStepThatEndsIt() {
+    void onlyTheJsonOfARefusalHasTheIncidentsStep() {
         Replayed run = Replayed.of("recordings/zipnet/aggregator-hangs-modelled");
         String step = run.incidentAt(Replayed.END).firstCause().next();
 
         RestartAdvice refusal = run.adviceAt(Replayed.END, "server-1");
-        assertThat(refusal.message()).endsWith("Next step: " + step);
+        assertThat(refusal.message()).doesNotContain(step);
         assertThat(refusal.fields()).containsEntry("next_step", step);
         assertThat(step).doesNotContain("refuses to restart");
     }

@@ -20,6 +20,7 @@ class PatroniSettingsTest {
 
     private static final String STREAMING = "'replication_state': 'streaming', 'patroni': {'name': 'b'}";
 
+    private String replication = "[{'sync_state': 'quorum'}]";
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private final VirtualWatch watch = new VirtualWatch(
             CustomProfiles.cluster(
@@ -131,6 +132,49 @@ class PatroniSettingsTest {
         assertThat(advice("a").reason().word()).isEqualTo(reason);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            off | b            | sync   | async     | needed-to-commit
+            off | 2 (b, c)     | sync   | sync      | needed-to-commit
+            off | b, c         | sync   | potential | tolerated
+            off | c            | async  | sync      | tolerated
+            off | ANY 1 (b)    | quorum | async     | needed-to-commit
+            off | ANY 1 (b, c) | quorum | quorum    | tolerated
+            off | ANY 2 (b, c) | quorum | quorum    | needed-to-commit
+            on  | b            | sync   | async     | tolerated
+            """)
+    void aStandbyThatCommitsWaitForNeedsAReplacement(String mode, String names, String ofB, String ofC, String reason) {
+        replication = "[" + standby("b", ofB) + ", " + standby("c", ofC) + "]";
+        run(
+                "'synchronous_mode': '%s', 'postgresql': {'parameters': {'synchronous_standby_names': '%s'}}"
+                        .formatted(mode, names),
+                "",
+                STREAMING);
+
+        assertThat(advice("b").reason().word()).isEqualTo(reason);
+
+        replication = "[" + standby("b", "async") + "]";
+        run("'ttl': 30", "", STREAMING);
+        assertThat(advice("b").safe()).as("once the setting is gone").isTrue();
+    }
+
+    private static String standby(String name, String syncState) {
+        return "{'application_name': '%s', 'state': 'streaming', 'sync_state': '%s'}".formatted(name, syncState);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max_connections, 150, false", "max_connections, 90, true", "shared_buffers, 150, true"})
+    void replicasApplyARaisedLimitFirst(String setting, int value, boolean primaryMayGoFirst) {
+        String pending =
+                ", 'pending_restart_reason': {'%s': {'old_value': '100', 'new_value': '%d'}}".formatted(setting, value);
+        run("'ttl': 30", pending, STREAMING + pending);
+        assertThat(advice("a").safe()).isEqualTo(primaryMayGoFirst);
+        assertThat(advice("b").safe()).isTrue();
+
+        run("'ttl': 30", pending, STREAMING);
+        assertThat(advice("a").safe()).isTrue();
+    }
+
     private RestartAdvice advice(String node) {
         return RestartAdvice.of(watch.snapshot(), node, now);
     }
@@ -141,8 +185,8 @@ class PatroniSettingsTest {
             scrape(
                     "a",
                     config,
-                    "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'replication': [{'sync_state': 'quorum'}]"
-                            + primary);
+                    "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'replication': "
+                            + replication + primary);
             scrape(
                     "b",
                     config,

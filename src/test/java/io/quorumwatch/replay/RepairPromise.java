@@ -16,7 +16,6 @@ import java.util.Set;
 public final class RepairPromise {
 
     private static final int RESTART_SECONDS = 25;
-    private static final List<String> UNFLUSHED = List.of("consecutive-storage-errors", "late-flush-due");
     private static final Set<String> BLOCK_AN_ELECTION =
             Set.of("lead-change-stuck", "primary-not-replaced", "loading-stuck");
 
@@ -48,7 +47,7 @@ public final class RepairPromise {
                     .anyMatch(other ->
                             !other.equals(member) && (other.up() || starts(state, other, incident.at(), 60) > 1));
         }
-        assertThat(responding).as(approval).noneMatch(node -> UNFLUSHED.stream().anyMatch(node.signals()::isTrue));
+        assertThat(responding).as(approval).noneMatch(RepairPromise::mayHoldUnstoredWrites);
         if (responding.stream().anyMatch(node -> node.signals().isTrue("storage-gap"))) {
             assertThat(incident.causes())
                     .as(approval)
@@ -75,5 +74,11 @@ public final class RepairPromise {
             since = peer.lifecycle().startedAt();
         }
         return since != null && now.isBefore(since.plusSeconds(RESTART_SECONDS));
+    }
+
+    private static boolean mayHoldUnstoredWrites(ObservedMember node) {
+        return node.signals().isTrue("late-flush-due")
+                || (node.signals().isTrue("consecutive-storage-errors")
+                        && !node.signals().isTrue("writes-stored"));
     }
 }

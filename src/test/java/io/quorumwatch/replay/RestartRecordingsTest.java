@@ -98,4 +98,36 @@ class RestartRecordingsTest {
                 .contains("m0")
                 .doesNotContain("starting");
     }
+
+    @Test
+    void aCutOffConsulServerThatAnswersDnsIsRefused() {
+        Replayed run = Replayed.of("recordings/consul/cut-off-reader");
+
+        for (int second = 35; second < 73; second++) {
+            assertThat(run.adviceAt(second, "consul-1").safe())
+                    .as("second %d", second)
+                    .isFalse();
+        }
+        assertThat(run.adviceAt(70, "consul-1").message()).contains("DNS", "move its clients", "without approval");
+    }
+
+    @Test
+    void aNetsyPrimaryWithAnEmptyBufferMayLoadNewCredentials() {
+        Replayed run = Replayed.of("recordings/netsy/credentials-expired");
+
+        assertThat(run.adviceAt(100, "node-3").reason()).isEqualTo(Reason.RECOMMENDED);
+        assertThat(run.adviceAt(100, "node-1").safe()).isFalse();
+        // The scrapes end before the logs do.
+        RestartAdvice outdated = run.adviceAt(Replayed.END, "node-3");
+        assertThat(outdated.reason()).isEqualTo(Reason.DATA_AT_RISK);
+        assertThat(outdated.message()).contains("pause writes and back up");
+    }
+
+    @Test
+    void theOnlySequencerIsRefusedForThePauseThatItCauses() {
+        assertThat(Replayed.of("recordings/zksync/main-upgrade-modelled")
+                        .adviceAt(15, "main")
+                        .message())
+                .contains("pauses while it restarts", "without approval");
+    }
 }

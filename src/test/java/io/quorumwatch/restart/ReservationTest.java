@@ -101,6 +101,17 @@ class ReservationTest {
         assertThat(isFulfilled()).isFalse();
     }
 
+    @Test
+    void aMemberThatWasNeverSeenNeedsAProcessThatBeganLater() {
+        for (Instant started : List.of(BEFORE, AFTER)) {
+            state = ClusterState.initial(pods("a", "b", "old"));
+            Reservation unseen = Reservation.of(state, "old", "guard", FROM, FROM.plusSeconds(600));
+            serve(started, "a", "b", "old");
+
+            assertThat(unseen.isFulfilled(state, now)).isEqualTo(started.equals(AFTER));
+        }
+    }
+
     private boolean isFulfilled() {
         return reservation.isFulfilled(state, now);
     }

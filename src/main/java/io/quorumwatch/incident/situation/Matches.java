@@ -103,6 +103,8 @@ public final class Matches {
                         .noneMatch(name -> name.equals(finding.id().subject()));
         return unaccounted(finding).findAny().isPresent()
                 || aboutOtherMember
+                // Restart advice learns of a fence from its row.
+                || finding.id().cause().equals(scene.stopped().get(finding.id().subject()))
                 || (explainsOutage(finding) && matches.stream().noneMatch(Match::explainsOutage))
                 || (matches.isEmpty() && finding.is(Cause.UNKNOWN));
     }

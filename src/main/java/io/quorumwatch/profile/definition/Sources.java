@@ -190,7 +190,7 @@ record Sources(Layers layers, RequestParser requests) {
     }
 
     Map<String, IdentityRule> attributes() {
-        layers.all("attributes").forEach(section -> section.allowOnly("id", "address", "cluster"));
+        layers.all("attributes").forEach(section -> section.allowOnly("id", "address", "cluster", "awaited-followers"));
         Map<String, IdentityRule> attributes = new HashMap<>();
         layers.merged("attributes").forEach((name, places) -> attributes.put(name, identity(places.nonEmpty())));
         return attributes;

@@ -35,4 +35,8 @@ final class Flushes {
     boolean leftGap() {
         return overtaken && resigned;
     }
+
+    boolean lastFailed() {
+        return lastFailed;
+    }
 }

@@ -40,6 +40,7 @@ public final class NetsyDeriver implements Deriver {
     private final Map<String, StorageErrors> storageErrors = new HashMap<>();
     private final Map<String, Rebuilds> rebuilds = new HashMap<>();
     private final Map<String, Flushes> flushes = new HashMap<>();
+    private final Map<String, StoredWrites> storedWrites = new HashMap<>();
     private final Map<String, SlowStages> stages = new HashMap<>();
     private final StorageGap storageGap = new StorageGap();
     private final int configuredSize;
@@ -64,6 +65,7 @@ public final class NetsyDeriver implements Deriver {
             rebuildsOf(member).restarted();
             stages.remove(member);
             flushes.remove(member);
+            storedWrites.remove(member);
             storageGap.restarted(member);
         }
         if (!isOurs(member, said.clusterId())) {
@@ -128,6 +130,8 @@ public final class NetsyDeriver implements Deriver {
         signals.set(StorageErrors.SIGNAL, errors.update(page, now));
         Flushes own = flushes.computeIfAbsent(member, name -> new Flushes());
         own.update(page);
+        StoredWrites stored = storedWrites.computeIfAbsent(member, name -> new StoredWrites());
+        signals.set(StoredWrites.SIGNAL, stored.update(page, own, now) ? 1 : 0);
         signals.set("flush-settled", own.areSettled() ? 1 : 0);
         storageGap.update(member, own, NetsyPage.sum(page, "netsy_primary_snapshot_age_seconds"), now);
         signals.set("storage-gap", storageGap.isOpen() ? 1 : 0);
@@ -172,6 +176,7 @@ public final class NetsyDeriver implements Deriver {
         rebuilds.keySet().retainAll(members);
         stages.keySet().retainAll(members);
         flushes.keySet().retainAll(members);
+        storedWrites.keySet().retainAll(members);
         storageGap.keepOnly(members);
         memberCount = members.isEmpty() ? memberCount : members.size();
     }

@@ -57,7 +57,7 @@ final class StorageErrors {
         return sum(metrics, WRITES, Map.of("kind", "chunk", "result", result));
     }
 
-    private static double sum(PageIndex metrics, String name, Map<String, String> labels) {
+    static double sum(PageIndex metrics, String name, Map<String, String> labels) {
         return metrics.samples(name).stream()
                 .filter(sample -> labels.entrySet().stream()
                         .allMatch(

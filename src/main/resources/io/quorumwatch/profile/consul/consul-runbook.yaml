@@ -60,6 +60,9 @@ remedies:
       action: {run: backup}
     - <<: *stay-stopped
       brief: Copy the data of {member}, and leave it stopped. The full procedure says how to continue.
+      step:
+        - *fence
+        - Once the other servers are healthy, correct its configuration and rejoin it as `quorumwatch explain {cluster}` then describes.
       action: {run: backup}
   credentials-rejected:
     - if: [detail.accepted_before=true]

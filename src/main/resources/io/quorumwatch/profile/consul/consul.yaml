@@ -52,7 +52,9 @@ signals:
   in-group: [{request: self, field: /Stats/raft/last_log_index, above: 0, missing: 0}]
   term: [{request: self, field: /Stats/raft/term}]
   # 0 after a restart, until the server hears a leader.
-  commit-index: [{request: self, field: /Stats/raft/commit_index, zero-is-absent: true}]
+  commit-index: &committed [{request: self, field: /Stats/raft/commit_index, zero-is-absent: true}]
+  # Once it has heard a leader, a server answers DNS queries until it restarts.
+  stale-reads: *committed
   applied-index: [{request: self, field: /Stats/raft/applied_index, zero-is-absent: true}]
   # Unlike those two, it survives a restart. The log is empty after a recovery, which leaves only a snapshot.
   log-index:

@@ -52,6 +52,16 @@ causes:
           data directory, which may hold records that object storage lacks.
         action: {repair: storage}
         then: {start: member}
+      - if: [member.lead-change-stuck, signal.writes-stored]
+        brief: &all-stored Check that {host} can write to object storage (network, credentials, quota). New credentials need a restart.
+        step: >-
+          Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. It has every acknowledged
+          write. If {member} keeps draining after the repair, or needs new credentials, {restart}.
+        action: {repair: storage}
+        then: {restart: member}
+      - if: [signal.writes-stored]
+        step: *all-stored
+        action: {repair: storage}
       - if: [member.lead-change-stuck]
         brief: &object-storage-failing-brief >-
           Check that {host} can write to object storage (network, credentials, quota). Do not restart {member} until its records are
@@ -64,7 +74,7 @@ causes:
       - brief: *object-storage-failing-brief
         step: >-
           Check that object storage is reachable from {host} and that the bucket, credentials and quota are valid. Do not restart {member}
-          until its records are in object storage.
+          until its records are in object storage. If new credentials need a restart, first pause writes and back up every node.
         action: {repair: storage}
   object-storage-gap:
     summary: Object storage lacks records that a former Primary never flushed. Only the nodes' databases have them.
@@ -350,6 +360,7 @@ remedies:
     - if: [object-storage-behind]
       step: Do not restart any running node until object storage has the Primary's records.
     - if: [object-storage-failing]
+      unless: [signal.writes-stored]
       step: Do not restart any running node until object storage has the Primary's records.
     - if: [signal.storage-gap]
       step: First back up the data directory of each node, because object storage lacks some of their records.

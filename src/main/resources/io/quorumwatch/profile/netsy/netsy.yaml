@@ -200,6 +200,8 @@ group-signals:
   watch-revision: [{metrics: [netsy_watch_min_revision]}]
   # Failed chunk writes since the last successful one.
   consecutive-storage-errors: [{metrics: [netsy_object_storage_writes_total], how: derived}]
+  # 1 on a Primary whose buffer is empty, while writes are synchronous or paused.
+  writes-stored: [{metrics: [netsy_state_health, netsy_primary_chunk_buffer_records], how: derived}]
   # 1 if the latest flush succeeded, or the node is a Replica.
   flush-settled: [{metrics: [netsy_state_health, netsy_object_storage_writes_total], how: derived}]
   # 1 while a Primary that has just resigned may still flush its buffer.
@@ -620,12 +622,17 @@ restart-advice:
     - signal: consecutive-storage-errors
       of: any
       protects-data: true
-      message: Writes to object storage are failing, so committed records may exist only on the nodes. Repair the storage first.
+      unless: [signal.writes-stored]
+      message: >-
+        Writes to object storage are failing, so committed records may exist only on the nodes. Repair the storage first. If that takes a
+        restart, as for new credentials, pause writes and back up the data directory of every node. Then restart without approval.
     - signal: flush-wait
       of: any
       above: flush-overdue-seconds
       protects-data: true
-      message: The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Check the storage first.
+      message: >-
+        The Primary's flush to object storage is overdue, so committed records exist only on the nodes. Check the storage first. If its repair
+        takes a restart, pause writes and back up the data directory of every node. Then restart without approval.
     - signal: late-flush-due
       of: any
       protects-data: true
@@ -644,13 +651,15 @@ restart-advice:
       unless: [node-self-degraded, replica-data-gap]
       message: >-
         {member} is the Elector. Restarting it also takes the Primary down and can leave the Replicas degraded. This lasts until another
-        node is the Elector, so plan for a write outage.
+        node is the Elector, so plan for a write outage and restart it without approval.
   warn:
     - signal: elector
       outage: true
       message: "{member} is the Elector, so writes can stop until a new Primary is elected."
     - signal: storage-gap
       message: Back up the data directory of {member} first, because object storage lacks some of its records.
+    - signal: consecutive-storage-errors
+      message: Repair object storage or the credentials of {member} first, because it cannot start without them.
     - signal: leads
       message: The Replicas can degrade when they lose the Primary, and then each needs a restart too.
     - message: Pause writes first, because a node that restarts under writes can miss records or fail to start.
@@ -685,6 +694,12 @@ restart-advice:
          proxy-requests-failing, peer-retry-pressure, replica-receipts-stale, member-booting, quorum-lost, election-fruitless,
          primary-elections-failing, server-registry-incomplete, node-deregistered, member-unstable, crash-loop]
     - {cause: loading-stuck, despite: *no-primary}
+    # Credentials are loaded only at startup. The refusals above keep this from a node with unstored records.
+    - cause: object-storage-failing
+      despite:
+        [object-storage-failing, storage-retry-pressure, lead-change-stuck, leader-absent, no-serving-member, cluster-not-ready,
+         member-not-serving, bond-missing, partition, quorum-margin, quorum-writes-lost, proposals-failing, proxy-requests-failing,
+         replica-receipts-stale, election-fruitless, primary-elections-failing, elector-absent]
     # The Primary needs no Replica: without receipts it writes to object storage.
     - fault: failing
       despite:

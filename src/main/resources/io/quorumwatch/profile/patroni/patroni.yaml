@@ -134,6 +134,12 @@ signals:
       query: >-
         !standby_cluster && length([synchronous_mode || 'off', synchronous_mode_strict || 'off'][?
         contains(['true', 'True', 'TRUE', 'on', 'On', 'ON', 'yes', 'Yes', 'YES', '1', 'quorum', 'Quorum', 'QUORUM'], to_string(@))]) == `2`
+  # A hot standby stops if one of these is lower than on its primary.
+  raise-pending:
+    - request: status
+      query: >-
+        state && length((pending_restart_reason || `{}`).[max_connections, max_prepared_transactions, max_locks_per_transaction,
+        max_wal_senders, max_worker_processes] | [?to_number(new_value) > to_number(old_value)]) > `0`
   # A primary in strict mode without a synchronous standby.
   unready:
     - request: status
@@ -141,7 +147,25 @@ signals:
     - *strict
 
 identity: [{request: status, field: /patroni/name}]
-attributes: {cluster: [{request: status, field: /database_system_identifier}]}
+attributes:
+  cluster: [{request: status, field: /database_system_identifier}]
+  # Without synchronous_mode, nothing changes synchronous_standby_names when a standby stops.
+  awaited-followers:
+    - request: config
+      query: >-
+        (contains(['true', 'True', 'TRUE', 'on', 'On', 'ON', 'yes', 'Yes', 'YES', '1', 'quorum', 'Quorum', 'QUORUM'],
+        to_string(synchronous_mode || 'off')) || null) && '-'
+    # FIRST n: only a potential standby can take over.
+    - request: status
+      query: >-
+        (replication && !(replication[?sync_state == 'potential' && state == 'streaming']) &&
+        join(',', replication[?sync_state == 'sync'].application_name)) || null
+    # ANY n: all are needed unless there are more than n.
+    - request: status
+      query: >-
+        {names: replication[?sync_state == 'quorum'].application_name || `[]`, setting: "$config".postgresql.parameters.synchronous_standby_names || ''} |
+        ((length(names) == `1` || starts_with(setting, join(' ', ['ANY', to_string(length(names))])) ||
+        starts_with(setting, join(' ', ['any', to_string(length(names))]))) && join(',', names)) || null
 restart: {start-time: {request: status, field: /postmaster_start_time}}
 
 # For init only. It is no member list, because a dead node disappears from it.
@@ -155,7 +179,7 @@ restart-advice:
   reads-without-leader: {signal: in-group, message: "It still answers reads, which stop while it restarts."}
   settings:
     can-lead: "the replicas' tags nofailover and failover_priority, their watchdog, and synchronous_mode in /config"
-    confirmations-needed: synchronous_mode_strict in /config
+    confirmations-needed: synchronous_mode_strict in /config, and PostgreSQL's synchronous_standby_names
     can-confirm: the tags nosync and sync_priority
   # A new primary must write the leader key, and a new synchronous standby is chosen only after the sync key was written.
   # In failsafe mode, a primary without the DCS demotes itself when any replica stops.

@@ -13,6 +13,7 @@ import io.quorumwatch.restart.Prerequisite;
 import io.quorumwatch.restart.RestartApprovals;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -116,6 +117,27 @@ class StepOrderTest {
         assertThat(obstacle.text()).doesNotContain("m3");
     }
 
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+    void aFenceOutlastsEverythingButARejoin(long seed) {
+        Random random = new Random(seed);
+        Case cluster = withFencedServer();
+        for (int event = 0; event < 6; event++) {
+            Case disturbed = switch (random.nextInt(4)) {
+                case 0 -> cluster.respondsWithStatus(404, "m3");
+                case 1 -> cluster.isSilent("m3");
+                case 2 -> cluster.answers("m3").isOutside("m3");
+                default -> cluster.agentRestarts();
+            };
+            disturbed.passes(1 + random.nextInt(30)).refuses("m3").passes(30).firesFor("m3", "member-down");
+
+            assertThat(step(cluster).actions()).extracting(Action::command).containsExactly("backup");
+        }
+
+        cluster.answers("m3").joins(2, "m3").passes(30).refuses("m3").passes(30);
+        assertThat(step(cluster).actions()).extracting(Action::command).doesNotContain("backup");
+    }
+
     private static Case withFencedServer() {
         Case cluster = Case.of("consul", 3).fires("own-cluster", "m3", Severity.PAGE, Map.of());
         assertThat(step(cluster).actions()).containsExactly(Action.of(Action.Kind.STOP, List.of("m3")));
@@ -127,7 +149,8 @@ class StepOrderTest {
     }
 
     private static FirstStep step(Case cluster) {
-        return new IncidentSummary(cluster.ledger.evaluate(cluster.now()), cluster.plan())
+        cluster.ledger.evaluate(cluster.now());
+        return new IncidentSummary(cluster.ledger.open(), cluster.plan())
                 .leading()
                 .firstStep();
     }

@@ -133,7 +133,7 @@ public final class Statements {
                 member -> ground.neverLeads(member, from, until)
                         || ground.isIsolated(member, from, until)
                         || ground.clients().fails(from, until);
-            case WAS_UNREACHABLE ->
+            case WAS_UNREACHABLE, FENCED ->
                 member -> !ServicePromises.blindsAgent(truth)
                         && ground.isUnharmed(member, truth.injectedAt() - SAMPLING_MILLIS, until);
             case RESTARTED -> member -> ground.keepsProcess(member, truth.injectedAt() - SAMPLING_MILLIS, until);
