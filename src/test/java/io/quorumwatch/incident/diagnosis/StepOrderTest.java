@@ -129,12 +129,15 @@ class StepOrderTest {
                 case 2 -> cluster.answers("m3").isOutside("m3");
                 default -> cluster.agentRestarts();
             };
-            disturbed.passes(1 + random.nextInt(30)).refuses("m3").passes(30).firesFor("m3", "member-down");
+            cluster.ledger.evaluate(disturbed.passes(1 + random.nextInt(30)).now());
+            cluster.refuses("m3").passes(30).firesFor("m3", "member-down");
 
             assertThat(step(cluster).actions()).extracting(Action::command).containsExactly("backup");
         }
 
-        cluster.answers("m3").joins(2, "m3").passes(30).refuses("m3").passes(30);
+        cluster.answers("m3").joins(2, "m3").passes(30);
+        cluster.ledger.evaluate(cluster.now());
+        cluster.refuses("m3").passes(30);
         assertThat(step(cluster).actions()).extracting(Action::command).doesNotContain("backup");
     }
 
