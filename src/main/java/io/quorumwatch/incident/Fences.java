@@ -66,6 +66,8 @@ record Fences(CaseFile file, Instant now) {
         return member != null
                 && member.answers()
                 && !member.isFenced()
+                && !member.claim().isOutsideGroup()
+                && !member.claim().lacksLeader()
                 && file.state().soleLeader(now) != null
                 && file.state().serving(name, now).serves();
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.incident.summary.IncidentSummary;
@@ -122,6 +124,7 @@ class StepOrderTest {
     void aFenceOutlastsEverythingButARejoin(long seed) {
         Random random = new Random(seed);
         Case cluster = withFencedServer();
+        assertThat(evaluate(cluster).situations().get(0).row()).isEqualTo("fenced");
         for (int event = 0; event < 6; event++) {
             Case disturbed = switch (random.nextInt(4)) {
                 case 0 -> cluster.respondsWithStatus(404, "m3");
@@ -129,16 +132,18 @@ class StepOrderTest {
                 case 2 -> cluster.answers("m3").isOutside("m3");
                 default -> cluster.agentRestarts();
             };
-            cluster.ledger.evaluate(disturbed.passes(1 + random.nextInt(30)).now());
+            Incident during = evaluate(disturbed.passes(1 + random.nextInt(30)));
+            assertThat(during.facts()).extracting(IncidentFact::kind).contains(IncidentFact.Kind.FENCED);
             cluster.refuses("m3").passes(30).firesFor("m3", "member-down");
 
-            assertThat(step(cluster).actions()).extracting(Action::command).containsExactly("backup");
+            assertThat(step(cluster).actions())
+                    .as("%s", evaluate(cluster).situations())
+                    .extracting(Action::command)
+                    .containsExactly("backup");
         }
 
         cluster.answers("m3").joins(2, "m3").passes(30);
-        cluster.ledger.evaluate(cluster.now());
-        cluster.refuses("m3").passes(30);
-        assertThat(step(cluster).actions()).extracting(Action::command).doesNotContain("backup");
+        assertThat(evaluate(cluster).facts()).extracting(IncidentFact::kind).doesNotContain(IncidentFact.Kind.FENCED);
     }
 
     private static Case withFencedServer() {
@@ -152,9 +157,11 @@ class StepOrderTest {
     }
 
     private static FirstStep step(Case cluster) {
-        cluster.ledger.evaluate(cluster.now());
-        return new IncidentSummary(cluster.ledger.open(), cluster.plan())
-                .leading()
-                .firstStep();
+        return new IncidentSummary(evaluate(cluster), cluster.plan()).leading().firstStep();
+    }
+
+    private static Incident evaluate(Case cluster) {
+        var unused = cluster.ledger.evaluate(cluster.now());
+        return cluster.ledger.open();
     }
 }
