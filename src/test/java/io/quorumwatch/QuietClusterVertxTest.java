@@ -15,7 +15,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.VirtualVertx;
-import io.quorumwatch.watcher.LeaderWatcher;
+import io.quorumwatch.watcher.leader.LeaderWatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.fleet.FleetCoordinator;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.watcher.LeaderWatcher;
+import io.quorumwatch.watcher.leader.LeaderWatcher;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -20,13 +20,13 @@ import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
 import io.quorumwatch.profile.concern.ConcernRules;
-import io.quorumwatch.profile.concern.CrossClusterEvaluator;
 import io.quorumwatch.state.Approval;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.VerdictUpdate.Kind;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.CrossClusterEvaluator;
 import io.quorumwatch.watcher.Watchers;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +86,7 @@ final class ReplayedAgent {
         Cluster(WatchPlan plan) {
             state = ClusterState.initial(plan);
             incidents = new IncidentLifecycle(plan);
-            evaluators = Watchers.rulesFor(plan).stream()
+            evaluators = Watchers.rulesFor(plan, ConcernRules.ALL).stream()
                     .map(rules -> new ConcernEvaluator(
                                     new ConcernJudge(plan, rules), nanos(), ReplayedAgent.this::aggregate)
                             .afterFirstRound())

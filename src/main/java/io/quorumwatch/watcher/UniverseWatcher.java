@@ -5,8 +5,6 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernJudge;
-import io.quorumwatch.profile.concern.ConcernRules;
-import io.quorumwatch.profile.concern.CrossClusterEvaluator;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
@@ -32,12 +30,9 @@ public final class UniverseWatcher extends VerticleBase {
     private final CrossClusterEvaluator panel;
     private Consumer<VerdictUpdate> updates = update -> {};
 
-    /**
-     * @param plans all clusters; those that are alone in their universe are not judged
-     */
-    public UniverseWatcher(AgentClock clock, List<WatchPlan> plans) {
+    public UniverseWatcher(AgentClock clock, CrossClusterEvaluator panel) {
         this.clock = clock;
-        this.panel = ConcernRules.universes(plans);
+        this.panel = panel;
     }
 
     @Override

@@ -4,17 +4,22 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
 import io.quorumwatch.judge.Rules;
-import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterStateTracker;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.watcher.agent.WatcherRules;
+import io.quorumwatch.watcher.bond.BondWatcher;
+import io.quorumwatch.watcher.leader.LeaderWatcher;
+import io.quorumwatch.watcher.member.MemberWatcher;
+import io.quorumwatch.watcher.raft.RaftLagWatcher;
+import io.quorumwatch.watcher.round.RoundFinalityTimer;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The verticles that evaluate clusters. This is the one list of concerns: a replay evaluates the rules of the same watchers. */
@@ -25,30 +30,37 @@ public final class Watchers {
     private final UniverseWatcher universes;
     private final SelfWatcher self;
 
-    public Watchers(AgentClock clock) {
+    /**
+     * Creates the verticles, which watch no cluster yet.
+     *
+     * @param profileConcerns the rules of the concerns that belong to one family of systems; each gets a watcher
+     * @param crossCluster evaluates what several clusters share
+     */
+    public Watchers(
+            AgentClock clock, List<Function<WatchPlan, Rules>> profileConcerns, CrossClusterEvaluator crossCluster) {
         tracker = new ClusterStateTracker(clock);
-        concerns = perConcern(clock);
+        concerns = perConcern(clock, profileConcerns);
         concerns.forEach(ConcernWatcher::useSharedState);
-        universes = new UniverseWatcher(clock, List.of());
+        universes = new UniverseWatcher(clock, crossCluster);
         self = new SelfWatcher(clock);
     }
 
-    private static List<ConcernWatcher> perConcern(AgentClock clock) {
+    private static List<ConcernWatcher> perConcern(AgentClock clock, List<Function<WatchPlan, Rules>> profileConcerns) {
         List<ConcernWatcher> watchers = new ArrayList<>(List.of(
                 new LeaderWatcher(clock, List.of()),
                 new BondWatcher(clock, List.of()),
                 new RaftLagWatcher(clock, List.of()),
                 new RoundFinalityTimer(clock, List.of()),
                 new MemberWatcher(clock, List.of())));
-        ConcernRules.ALL.forEach(rules -> watchers.add(new ProfileWatcher(clock, rules)));
+        profileConcerns.forEach(rules -> watchers.add(new ProfileWatcher(clock, rules)));
         watchers.add(new ProfileWatcher(clock, plan -> new WatcherRules()));
         return watchers;
     }
 
     /** New rules for every concern in which the plan enables a condition. */
-    public static List<Rules> rulesFor(WatchPlan plan) {
+    public static List<Rules> rulesFor(WatchPlan plan, List<Function<WatchPlan, Rules>> profileConcerns) {
         // These watchers are never deployed, so they never read the clock.
-        return perConcern(new SystemClock()).stream()
+        return perConcern(new SystemClock(), profileConcerns).stream()
                 .map(watcher -> watcher.newRulesFor(plan))
                 .filter(rules -> plan.concerns().contains(rules.concern()))
                 .toList();

@@ -22,6 +22,7 @@ import io.quorumwatch.judge.ConcernWatcher;
 import io.quorumwatch.metrics.DetailCollector;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.source.discovery.DiscoveryFailure;
 import io.quorumwatch.source.discovery.DiscoveryListener;
 import io.quorumwatch.source.discovery.DiscoverySettings;
@@ -148,7 +149,7 @@ public final class AgentRuntime {
         host = config.http().host();
         atStart = config.withClusters(List.of());
         WatchPlans plans = new WatchPlans(profiles, registered);
-        watchers = new Watchers(clock);
+        watchers = new Watchers(clock, ConcernRules.ALL, ConcernRules.universes(List.of()));
         outputs = new Outputs(config, state, plans, registry, watchers.self(), transport, clock);
         for (Deployable verticle : watchers.verticles()) {
             if (verticle instanceof ConcernWatcher watcher) {

@@ -15,7 +15,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
 import io.quorumwatch.testing.TestClusters;
-import io.quorumwatch.watcher.member.MemberRules;
+import io.quorumwatch.watcher.member.MemberWatcher;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +35,7 @@ class ChangingMembersTest {
     private Instant now = BEGIN;
 
     private static ConcernJudge judge(WatchPlan plan) {
-        return new ConcernJudge(plan, new MemberRules());
+        return new ConcernJudge(plan, MemberWatcher.rules());
     }
 
     private static WatchPlan plan(String... members) {

@@ -19,8 +19,8 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
 import io.quorumwatch.testing.TestClusters;
-import io.quorumwatch.watcher.bond.BondRules;
-import io.quorumwatch.watcher.member.MemberRules;
+import io.quorumwatch.watcher.bond.BondWatcher;
+import io.quorumwatch.watcher.member.MemberWatcher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,7 +36,7 @@ class ConcernJudgeTest {
 
     private final WatchPlan plan =
             WatchPlan.of(TestClusters.of("kv", "etcd", Map.of(), "m1"), Set.of("voter"), Map.of());
-    private final ConcernJudge judge = new ConcernJudge(plan, new MemberRules());
+    private final ConcernJudge judge = new ConcernJudge(plan, MemberWatcher.rules());
 
     private void refusedAt(int second) {
         judge.read(refused(second));
@@ -70,7 +70,7 @@ class ConcernJudgeTest {
         assertThat(down(paging, 19).severity()).isEqualTo(Severity.WARNING);
         assertThat(down(paging, 20).severity()).isEqualTo(Severity.PAGE);
 
-        ConcernJudge usual = new ConcernJudge(plan, new MemberRules());
+        ConcernJudge usual = new ConcernJudge(plan, MemberWatcher.rules());
         for (int second = 0; second < 4; second++) {
             usual.read(refused(second));
         }
@@ -134,7 +134,7 @@ class ConcernJudgeTest {
     void owesWhatIsShownWhenItHasMoved() {
         WatchPlan three =
                 WatchPlan.of(TestClusters.of("kv", "etcd", Map.of(), "m1", "m2", "m3"), Set.of("member"), Map.of());
-        ConcernJudge bonds = new ConcernJudge(three, new BondRules());
+        ConcernJudge bonds = new ConcernJudge(three, BondWatcher.rules());
         List.of("m1", "m2", "m3").forEach(member -> bonds.read(bonded(member)));
         assertThat(bonds.heartbeat(BEGIN)).isNotEmpty();
         assertThat(bonds.heartbeat(BEGIN)).isNotEmpty();
@@ -157,7 +157,7 @@ class ConcernJudgeTest {
     private ConcernJudge judgeWith(ThresholdOverride memberDown) {
         WatchPlan written = WatchPlan.of(
                 TestClusters.of("kv", "etcd", Map.of(), "m1"), Set.of("voter"), Map.of("member-down", memberDown));
-        return new ConcernJudge(written, new MemberRules());
+        return new ConcernJudge(written, MemberWatcher.rules());
     }
 
     private static MemberReading refused(int second) {

@@ -17,7 +17,7 @@ import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.watcher.RoundFinalityTimer;
+import io.quorumwatch.watcher.round.RoundFinalityTimer;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;

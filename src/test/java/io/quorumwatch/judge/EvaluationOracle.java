@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.time.Instants;
@@ -24,7 +25,7 @@ public final class EvaluationOracle {
 
     public EvaluationOracle(WatchPlan plan) {
         full = new JudgePanel(plan);
-        evaluators = Watchers.rulesFor(plan).stream()
+        evaluators = Watchers.rulesFor(plan, ConcernRules.ALL).stream()
                 .map(rules ->
                         new ConcernEvaluator(new ConcernJudge(plan, rules), 0, update -> table = table.with(update)))
                 .toList();

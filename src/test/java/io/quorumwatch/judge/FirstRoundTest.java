@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.diagnosis.Case;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.watcher.Watchers;
@@ -18,7 +19,10 @@ class FirstRoundTest {
     private final WatchPlan plan = cluster.state().plan();
     private final List<VerdictUpdate> updates = new ArrayList<>();
     private final ConcernEvaluator evaluator = new ConcernEvaluator(
-                    new ConcernJudge(plan, Watchers.rulesFor(plan).get(0)), 0, updates::add)
+                    new ConcernJudge(
+                            plan, Watchers.rulesFor(plan, ConcernRules.ALL).get(0)),
+                    0,
+                    updates::add)
             .afterFirstRound();
     private final ClusterState oneScraped =
             ClusterState.initial(plan).with(states.get(0).reading());

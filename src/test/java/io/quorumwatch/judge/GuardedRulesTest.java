@@ -14,7 +14,7 @@ import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.Looks;
-import io.quorumwatch.watcher.member.MemberRules;
+import io.quorumwatch.watcher.member.MemberWatcher;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -178,7 +178,7 @@ class GuardedRulesTest {
 
     private void start() {
         judge = new ConcernJudge(
-                plan, ProfileRules.with(unused -> new MemberRules()).apply(plan), barrier);
+                plan, ProfileRules.with(unused -> MemberWatcher.rules()).apply(plan), barrier);
     }
 
     private void scrape(int seconds, int depth) {

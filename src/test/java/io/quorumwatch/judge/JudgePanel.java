@@ -6,6 +6,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.watcher.Watchers;
@@ -27,7 +28,7 @@ public final class JudgePanel {
 
     JudgePanel(WatchPlan plan, Predicate<Concern> evaluated) {
         state = ClusterState.initial(plan);
-        judges = Watchers.rulesFor(plan).stream()
+        judges = Watchers.rulesFor(plan, ConcernRules.ALL).stream()
                 .filter(rules -> evaluated.test(rules.concern()))
                 .map(rules -> new ConcernJudge(plan, rules))
                 .toList();

@@ -12,6 +12,7 @@ import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.incident.IncidentTracker;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.time.OnContext;
@@ -87,7 +88,7 @@ final class LiveEvaluation implements AutoCloseable {
     }
 
     private void start() throws Exception {
-        Watchers watchers = new Watchers(time);
+        Watchers watchers = new Watchers(time, ConcernRules.ALL, ConcernRules.universes(List.of()));
         HealthAggregator health = new HealthAggregator(
                 new AgentIdentity("test", "", time.wall()), snapshot, new ClusterSnapshots(), time);
         IncidentTracker incidents = new IncidentTracker(new IncidentBoard(), snapshot::report, memory -> {}, time);

@@ -19,7 +19,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.TestClusters;
-import io.quorumwatch.watcher.member.MemberRules;
+import io.quorumwatch.watcher.member.MemberWatcher;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
@@ -167,7 +167,7 @@ class OutageEvidenceTest {
         ClusterConfig cluster = TestClusters.of("c", profile, Map.of(), "m0", "m1", "m2");
         WatchPlan plan = Profiles.load().profile(cluster).plan(cluster);
         state = ClusterState.initial(plan);
-        judge = new ConcernJudge(plan, new MemberRules());
+        judge = new ConcernJudge(plan, MemberWatcher.rules());
         run(5, Map.of());
     }
 

@@ -13,6 +13,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.Saying;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
@@ -41,7 +42,8 @@ class UniverseWatcherVertxTest {
 
     private final Vertx vertx = Vertx.vertx();
     private final BlockingQueue<Verdict> heard = new LinkedBlockingQueue<>();
-    private final UniverseWatcher watcher = new UniverseWatcher(new SystemClock(), List.of(plan("acme"), plan("beta")));
+    private final UniverseWatcher watcher =
+            new UniverseWatcher(new SystemClock(), ConcernRules.universes(List.of(plan("acme"), plan("beta"))));
 
     private static WatchPlan plan(String name) {
         ClusterConfig cluster = new ClusterConfig(

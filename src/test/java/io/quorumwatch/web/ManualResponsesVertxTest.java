@@ -12,6 +12,7 @@ import io.quorumwatch.health.HealthState;
 import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.replay.Replay;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.TestClusters;
@@ -93,7 +94,7 @@ class ManualResponsesVertxTest {
         HealthState health = new HealthState(new AgentIdentity("agent-1", "", start), start);
         Aggregation aggregation = new Aggregation(site.clusters, health);
         aggregation.watch(List.of(plan), start);
-        List<ConcernEvaluator> evaluators = Watchers.rulesFor(plan).stream()
+        List<ConcernEvaluator> evaluators = Watchers.rulesFor(plan, ConcernRules.ALL).stream()
                 .map(rules -> new ConcernEvaluator(
                         new ConcernJudge(plan, rules),
                         0,

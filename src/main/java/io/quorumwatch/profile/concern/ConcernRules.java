@@ -7,6 +7,7 @@ import io.quorumwatch.profile.mosaik.attestation.AttestationRules;
 import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
 import io.quorumwatch.profile.mosaik.universe.UniversePanel;
+import io.quorumwatch.watcher.CrossClusterEvaluator;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.Function;

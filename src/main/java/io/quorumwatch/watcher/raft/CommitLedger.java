@@ -2,6 +2,10 @@ package io.quorumwatch.watcher.raft;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ClusterView;
+import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.watcher.rule.History;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,12 +13,13 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The commit indices of all members over time; shared by the rules of this concern. */
-final class CommitLedger {
+final class CommitLedger implements History {
 
     private final Map<String, CommitSeries> series = new HashMap<>();
     private @Nullable Instant lastAdvance;
 
-    void read(MemberReading reading) {
+    @Override
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         CommitSeries commits = of(reading.member());
         if (reading.restarted()) {
             commits.clear();
@@ -29,7 +34,8 @@ final class CommitLedger {
         }
     }
 
-    void keepOnly(Set<String> members) {
+    @Override
+    public void onPlanChange(WatchPlan changed, Set<String> members) {
         series.keySet().retainAll(members);
     }
 

@@ -1,9 +1,8 @@
 /**
- * Rounds: whether they are finalized, how fast, and with how many participants. The authoritative sign of health of a committee
- * (seed 000, "Are rounds finalizing?").
+ * Whether rounds are finalized, how fast, and with how many participants.
  *
- * <p>{@link io.quorumwatch.watcher.round.RoundLedger} turns the counters of all members into one sequence of rounds; the rules only
- * compare its times with the deadlines.
+ * <p>{@link io.quorumwatch.watcher.round.RoundFinalityTimer} lists the three rules. They ask only
+ * {@link io.quorumwatch.watcher.round.RoundHistory}, and all other classes here are its parts.
  */
 @NullMarked
 package io.quorumwatch.watcher.round;

@@ -17,6 +17,7 @@ import io.quorumwatch.judge.Rules;
 import io.quorumwatch.measure.EtcdGateway;
 import io.quorumwatch.measure.EtcdPage;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
@@ -82,7 +83,7 @@ class WorkCountVertxTest {
         WatchPlan plan = profiles.profile(parsed).plan(parsed);
         aggregation.watch(List.of(plan), time.wall());
         state = ClusterState.initial(plan);
-        evaluators = Watchers.rulesFor(plan).stream()
+        evaluators = Watchers.rulesFor(plan, ConcernRules.ALL).stream()
                 .map(rules -> new ConcernEvaluator(
                                 new ConcernJudge(plan, counting(rules)), time.nanos(), this::aggregate)
                         .afterFirstRound())

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PlannedLeaderChangesTest {
 
     private final WatchPlan plan = Committee.of(3);
-    private final ConcernJudge judge = new ConcernJudge(plan, new LeaderRules(plan));
+    private final ConcernJudge judge = new ConcernJudge(plan, LeaderWatcher.rules(plan));
     private ClusterState state = ClusterState.initial(plan);
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private List<Approval> approvals = List.of();

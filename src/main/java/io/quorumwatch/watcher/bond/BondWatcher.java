@@ -1,0 +1,39 @@
+package io.quorumwatch.watcher.bond;
+
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ConcernWatcher;
+import io.quorumwatch.judge.ProfileRules;
+import io.quorumwatch.judge.Rules;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.watcher.rule.RuleSet;
+import java.util.List;
+
+/**
+ * Watches the bonds of each cluster, which are the connections between its members, and the quorum that depends on them.
+ *
+ * <p>It receives each {@link ClusterState} over the event bus, and publishes a {@link VerdictUpdate} to the health aggregator when a verdict
+ * changes. Each rule is a class in this package. {@link Condition} says how long it must be true to warn or page.
+ */
+public final class BondWatcher extends ConcernWatcher {
+
+    public BondWatcher(AgentClock clock, List<WatchPlan> plans) {
+        super(clock, plans, ProfileRules.with(plan -> rules()));
+    }
+
+    /** Creates the rules for one cluster. */
+    public static Rules rules() {
+        QuorumHistory quorum = new QuorumHistory();
+        return new RuleSet(Concern.BOND, quorum)
+                .onChange(
+                        new BondMissing(), // a member lacks a bond to a running peer, be it dropped or never made
+                        new BondFlapping(), // a member keeps losing bonds
+                        new Partition(), // a bond between two running members has dropped
+                        new QuorumLost(quorum), // no majority of the voters is connected
+                        new QuorumMargin(quorum), // one more failure would lose the quorum
+                        new VoterUnwatched()); // the cluster lists a voter that the agent does not scrape
+    }
+}

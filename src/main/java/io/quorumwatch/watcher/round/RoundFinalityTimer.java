@@ -1,0 +1,41 @@
+package io.quorumwatch.watcher.round;
+
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ConcernWatcher;
+import io.quorumwatch.judge.ProfileRules;
+import io.quorumwatch.judge.Rules;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.watcher.rule.RuleSet;
+import java.util.List;
+
+/**
+ * Watches whether each cluster that has a round period finalizes its rounds in time.
+ *
+ * <p>It receives each {@link ClusterState} and {@link LogEvent} over the event bus, and sets a timer for the moment at which the next round is
+ * overdue. It publishes a {@link VerdictUpdate} to the health aggregator when a verdict changes. Each rule is a class in this package.
+ * {@link Condition} says how long it must be true to warn or page.
+ */
+public final class RoundFinalityTimer extends ConcernWatcher {
+
+    public RoundFinalityTimer(AgentClock clock, List<WatchPlan> plans) {
+        super(clock, plans, ProfileRules.with(RoundFinalityTimer::rules));
+    }
+
+    /** Creates the rules for one cluster. */
+    public static Rules rules(WatchPlan plan) {
+        RoundHistory rounds = new RoundHistory(plan);
+        RuleSet rules = new RuleSet(Concern.ROUND, rounds).withLogEvents();
+        if (!plan.terms().expectsRounds()) {
+            return rules;
+        }
+        return rules.continuously(
+                new RoundStall(rounds), // no round was final for three periods and a deadline
+                new RoundSlow(rounds), // rounds keep taking longer than a period and a deadline
+                new ParticipantsZero(rounds)); // rounds are final, but no client takes part
+    }
+}
