@@ -10,23 +10,36 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.library.Architectures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.generate.Scope;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.PictureHistory;
+import io.quorumwatch.watcher.rule.Rule;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.jar.JarFile;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The arrows between packages, and why each of them is as it is. */
@@ -35,6 +48,8 @@ class ArchitectureTest {
     private static final JavaClasses CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.quorumwatch");
+
+    private static final String[] ADVICE = {"restart", "recovery", "answer", "blindspot", "history"};
 
     private static void onlyKnows(String who, String... whom) {
         String[] allowed = new String[whom.length + 2];
@@ -63,6 +78,51 @@ class ArchitectureTest {
             + "|HealthAggregator|FindingsPublisher|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
 
     @Test
+    void eachLayerUsesOnlyThoseBeforeIt() {
+        DescribedPredicate<JavaClass> transport =
+                belongToAnyOf(FleetTransport.class, io.quorumwatch.fleet.transport.Membership.class);
+        Map<String, DescribedPredicate<JavaClass>> layers = new LinkedHashMap<>();
+        layers.put(
+                "Base",
+                packages("bus", "config", "catalogue", "time", "disk", "client", "internal")
+                        .or(transport));
+        layers.put("Collect", packages("source"));
+        layers.put("Watch", packages("state", "judge", "watcher", "health", "metrics", "log", "custom", "subscriber"));
+        layers.put("Advise", packages("incident", "desk", "maintenance").or(packages(ADVICE)));
+        layers.put("Systems", packages("profile"));
+        layers.put(
+                "Deliver",
+                packages("notify", "web", "fleet", "kubernetes", "backup", "generate", "face")
+                        .and(DescribedPredicate.not(transport)));
+        layers.put(
+                "Assemble",
+                packages("wiring")
+                        .or(resideInAPackage("io.quorumwatch"))
+                        .and(DescribedPredicate.not(belongToAnyOf(Quorumwatch.class))));
+        layers.put("Tools", packages("cli", "replay", "simulate").or(belongToAnyOf(Quorumwatch.class)));
+
+        var architecture = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers();
+        List<String> allowed = new ArrayList<>();
+        for (var layer : layers.entrySet()) {
+            allowed.add(layer.getKey());
+            architecture = architecture
+                    .layer(layer.getKey())
+                    .definedBy(layer.getValue())
+                    .whereLayer(layer.getKey())
+                    .mayOnlyAccessLayers(allowed.toArray(String[]::new));
+        }
+        architecture
+                .ensureAllClassesAreContainedInArchitecture()
+                .because("a reader of the core can then stop after the third layer")
+                .check(CLASSES);
+    }
+
+    private static DescribedPredicate<JavaClass> packages(String... names) {
+        return JavaClass.Predicates.resideInAnyPackage(
+                Stream.of(names).map(ArchitectureTest::in).toArray(String[]::new));
+    }
+
+    @Test
     void theBusKnowsNothingSoThatSubscribersNeedNothingElse() {
         onlyKnows("bus");
     }
@@ -77,71 +137,28 @@ class ArchitectureTest {
     }
 
     @Test
-    void theDataGoOneWay() {
-        onlyKnows("source", "bus", "client", "config", "disk", "time");
-        onlyKnows(
-                "profile",
-                "bus",
-                "catalogue",
-                "config",
-                "desk",
-                "incident.diagnosis",
-                "judge",
-                "source",
-                "state",
-                "time");
-        onlyKnows(
-                "fleet", "bus", "catalogue", "config", "health", "incident.journal", "source", "state", "time", "disk");
-        onlyKnows("maintenance", "config", "disk", "fleet.transport", "restart", "state", "time");
-        onlyKnows(
-                "notify",
-                "bus",
-                "catalogue",
-                "client",
-                "config",
-                "health",
-                "incident.activity",
-                "incident.journal",
-                "incident.summary",
-                "state",
-                "disk",
-                "time");
+    void theStagesOfTheCoreMeetOnlyOnTheEventBus() {
         onlyKnows("state", "bus", "catalogue", "config", "time");
         onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("watcher", "judge", "profile.concern", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("health", "desk.evidence", "state", "bus", "catalogue", "config", "disk", "time");
-        onlyKnows("incident", "desk", "health", "state", "bus", "catalogue", "config", "disk", "time");
+        onlyKnows("watcher", "judge", "state", "bus", "catalogue", "config", "time");
+        onlyKnows("health", "state", "bus", "catalogue", "config", "time");
         onlyKnows("log", "health", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("metrics", "fleet", "health", "state", "bus", "catalogue", "config", "time");
-        onlyKnows(
-                "web",
-                "generate",
-                "fleet",
-                "maintenance",
-                "incident",
-                "health",
-                "state",
-                "source.logs",
-                "bus",
-                "catalogue",
-                "client",
-                "config",
-                "time");
+        onlyKnows("metrics", "health", "state", "bus", "catalogue", "config", "time");
         onlyKnows("subscriber", "bus", "health", "state", "time");
-        onlyKnows("face", "metrics", "web");
-        onlyKnows("kubernetes", "client", "config", "health", "maintenance", "metrics", "source", "time", "web");
     }
 
     @Test
-    void onlyTheAgentAndTheCommandsKnowHowItIsPutTogether() {
-        noClasses()
-                .that()
-                .resideOutsideOfPackages("io.quorumwatch", in("wiring"), in("cli"))
-                .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("io.quorumwatch", in("wiring"))
-                .because("a part that knew the whole could not be tested or used without it")
-                .check(CLASSES);
+    void everyRuleIsNamedAfterItsCondition() {
+        Set<String> conditions = Scope.builtIn().conditionsByName().values().stream()
+                .flatMap(List::stream)
+                .map(key -> key.replace("-", ""))
+                .collect(Collectors.toSet());
+
+        assertThat(CLASSES.stream()
+                        .filter(type -> type.isAssignableTo(Rule.class) && !type.isInterface())
+                        .map(type -> type.getSimpleName().toLowerCase(Locale.ROOT)))
+                .contains("leaderabsent")
+                .isSubsetOf(conditions);
     }
 
     @Test
@@ -313,6 +330,7 @@ class ArchitectureTest {
         slices().matching("io.quorumwatch.watcher.(*)..")
                 .should()
                 .notDependOnEachOther()
+                .ignoreDependency(DescribedPredicate.alwaysTrue(), packages("watcher.rule"))
                 .because("everything about a concern is in its own folder, and only the watchers put them side by side")
                 .check(CLASSES);
     }
@@ -331,6 +349,7 @@ class ArchitectureTest {
                         in("source.exposition"),
                         in("catalogue"),
                         in("generate"))
+                .or(packages(ADVICE))
                 .and()
                 .haveNameNotMatching(SHELLS)
                 .should()
@@ -365,6 +384,7 @@ class ArchitectureTest {
                         in("incident"),
                         in("replay"),
                         in("catalogue"))
+                .or(packages(ADVICE))
                 .should()
                 .callMethod(Instant.class, "now")
                 .orShould()
@@ -461,7 +481,7 @@ class ArchitectureTest {
     void onlyOutputsReadMemberReadiness() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(ClusterState|ServingPublisher)")
+                .haveNameNotMatching(".*\\.(ClusterState|ServingPublisher|ReadinessLogger)")
                 .should()
                 .callMethod(ClusterState.class, "readiness", String.class, Instant.class)
                 .because(

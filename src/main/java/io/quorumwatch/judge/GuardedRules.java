@@ -35,7 +35,7 @@ final class GuardedRules implements Rules {
         this.onIncomplete = onIncomplete;
         name = rules instanceof FailedRules failed
                 ? failed.name()
-                : rules.getClass().getName();
+                : rules.getClass().getName() + " (" + concern.word() + ")";
     }
 
     /** Guards each class of the rules separately. {@code onIncomplete} is called during an assessment that may lack findings. */

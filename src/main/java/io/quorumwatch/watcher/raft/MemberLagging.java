@@ -24,8 +24,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * True for a follower that was more than {@link Limit#RAFT_LAG_ENTRIES} behind its leader in {@link Limit#RAFT_READINGS} consecutive scrapes. It
- * can page only while the lag grows. It is unknown without a single leader, or without a commit index from both.
+ * True for a follower that was more than {@link Limit#RAFT_LAG_ENTRIES} (by default 5) behind its leader in {@link Limit#RAFT_READINGS} (3)
+ * consecutive scrapes. It can page only while the lag grows. It is unknown without a single leader, or without a commit index from both.
  *
  * <p>The follower is compared with what the leader had committed before the follower's scrape began, so the time between scrapes cannot make
  * it true at any write rate. The figures that are shown interpolate the leader's index instead.

@@ -33,7 +33,7 @@ record RoundStall(RoundHistory rounds) implements Rule {
         }
     }
 
-    /** Every condition about rounds needs this long, except for the pace. */
+    /** It also applies to the other conditions about rounds, except the pace, which has its own estimate. */
     @Override
     public Duration timeToDetect(Verdict fired) {
         return ROUND_SLOW.isOf(fired) ? Duration.ZERO : rounds.stallLimit();
