@@ -31,6 +31,7 @@ import io.quorumwatch.replay.RepairPromise;
 import io.quorumwatch.replay.Replay;
 import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.replay.RestartWording;
+import io.quorumwatch.replay.SentencePromise;
 import io.quorumwatch.replay.ServicePromises;
 import io.quorumwatch.replay.StepPromise;
 import io.quorumwatch.replay.UsableMemberPromise;
@@ -230,6 +231,7 @@ class IncidentPromisesTest {
             return;
         }
         ClusterSnapshot cluster = ledger.snapshot(incident.at());
+        SentencePromise.check(incident, cluster.state());
         for (String member : cluster.members().keySet()) {
             RestartAdvice advice =
                     RestartAdvice.of(cluster, member, incident.at(), Instant.MIN, DcsHealth.UNKNOWN, incident);

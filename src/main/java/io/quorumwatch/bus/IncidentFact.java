@@ -62,7 +62,7 @@ public record IncidentFact(
         OUTAGE,
         /** The condition in the detail has shown that committed entries were lost. New writes do not bring them back. */
         DATA_LOST,
-        /** They do not respond, and their log has since had the error in the detail. */
+        /** They do not respond or keep exiting, and their log has the error in the detail. */
         FATAL_ERROR,
         /** The member list has had another peer address for them since just before the incident, the one in the detail. */
         ADDRESS_CHANGED,

@@ -14,6 +14,11 @@ public final class Prose {
     private static final Pattern OPENING = Pattern.compile(
             "^(An?|The|Each|There|All|No|One|Two|Many|Several|Some|Clients|Members|Nodes|Writes|Peer|Message) ");
 
+    /** Further words that begin a summary. In lower case they may be a member's name, so a sentence does not capitalize them. */
+    private static final Pattern COMMON_WORD = Pattern.compile(
+            OPENING.pattern()
+                    + "|^(Client|Committed|Compaction|Connected|Expensive|Far|Heartbeats|Messages|Nothing|Object|Quorum|Reads|Rounds|Snapshot|Strict) ");
+
     /** How a general statement refers to the member that it is about. */
     private static final Pattern SOME_MEMBER =
             Pattern.compile("(?<!\\S)(?:a|the|a running) (?:member|node|server)(?='s |$| (?!that ))");
@@ -34,7 +39,9 @@ public final class Prose {
     /** Turns the first sentence of a text into part of another sentence. */
     public static String clause(String text) {
         String sentence = text.split("\\.(\\s|$)", 2)[0];
-        return OPENING.matcher(sentence).replaceFirst(opening -> opening.group().toLowerCase(Locale.ROOT));
+        return COMMON_WORD
+                .matcher(sentence)
+                .replaceFirst(opening -> opening.group().toLowerCase(Locale.ROOT));
     }
 
     /** Turns a clause into a sentence, unless it is empty. A first word that may be a name keeps its case. */

@@ -95,7 +95,7 @@ public record Situation(
         return firstStep != null && firstStep.restores();
     }
 
-    /** Returns the situation that gives the title and the step: the first that is urgent or accounts for an outage or a page, or else the first. */
+    /** Returns the situation that gives the title and the step: the first that is urgent, else that accounts for an outage or a page, or else the first. */
     public static Situation leading(List<Situation> situations, List<IncidentCondition> conditions) {
         List<IncidentCondition> pages = conditions.stream()
                 .filter(each -> each.unplanned()
@@ -107,7 +107,7 @@ public record Situation(
                 .filter(situation -> situation.urgent
                         || situation.explainsOutage()
                         || pages.stream().anyMatch(situation::explains))
-                .findFirst()
+                .min(Comparator.comparing(situation -> !situation.urgent))
                 .orElse(situations.get(0));
     }
 

@@ -13,12 +13,13 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code explain}: why an incident is there, with the evidence for and against each cause, and what to do next. */
 @Command(
         description =
-                "Explain an incident: timeline, likely causes, evidence and next steps. Without one, answer the profile's questions.",
+                "Explain an incident: timeline, proven causes, evidence and next steps. Without one, answer the profile's questions.",
         exitCodeList = {
             ExitCode.OK_HELP,
             "1:The agent is unreachable, or the incident or cluster was not found",
@@ -36,6 +37,9 @@ final class ExplainCommand implements Callable<Integer> {
             paramLabel = "INCIDENT",
             description = "Incident ID or cluster name; default: all open incidents")
     private @Nullable String incident;
+
+    @Option(names = "--all-causes", description = "Also show the causes that are not proven")
+    private boolean allCauses;
 
     @Mixin
     private AgentAddress agent = new AgentAddress();
@@ -136,7 +140,7 @@ final class ExplainCommand implements Callable<Integer> {
         if (format.isJson()) {
             console.out().println(incident);
         } else {
-            new IncidentText(console.styledOut(), Colour.ofProcess()).whole(TerminalText.escape(incident));
+            new IncidentText(console.styledOut(), Colour.ofProcess()).whole(TerminalText.escape(incident), allCauses);
             RecoverCommand.suggestion(agent, incident).forEach(console.out()::println);
         }
     }

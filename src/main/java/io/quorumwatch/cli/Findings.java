@@ -1,6 +1,7 @@
 package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.catalogue.Condition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +25,15 @@ record Findings(List<JsonNode> standing, List<JsonNode> over) {
         List<JsonNode> over = new ArrayList<>();
         incident.path("findings")
                 .forEach(finding -> (finding.path("firing").asBoolean() ? standing : over).add(finding));
+        if (standing.stream().anyMatch(finding -> isOf(Condition.QUORUM_LOST, finding))) {
+            // It has not been resolved, but has got worse.
+            over.removeIf(finding -> isOf(Condition.QUORUM_MARGIN, finding));
+        }
         return new Findings(standing, over);
+    }
+
+    private static boolean isOf(Condition condition, JsonNode finding) {
+        return finding.path("condition").asText().equals(condition.key());
     }
 
     /** In the order in which they began. */

@@ -29,7 +29,9 @@ record IncidentText(PrintWriter out, Colour colour) {
             out.println("    flapping: the incident stays open until the cluster has been stable");
         }
         acknowledgement(incident).ifPresent(text -> out.println("    " + text));
-        out.println("    cause: " + called(cause) + (isUnknown(cause) ? "" : " (" + likelihood(cause) + ")"));
+        if (!isGuess(cause, incident)) {
+            out.println("    cause: " + called(cause) + (isUnknown(cause) ? "" : " (" + likelihood(cause) + ")"));
+        }
         out.println("    next:  " + step(incident.has("situation") ? incident.path("situation") : cause));
         if (!findings.over().isEmpty()) {
             out.println("    resolved: " + Findings.inShort(findings.over()));
@@ -45,7 +47,7 @@ record IncidentText(PrintWriter out, Colour colour) {
     }
 
     /** Everything: the situations with their procedures, the conditions, and the causes with the evidence for and against them. */
-    void whole(JsonNode incident) {
+    void whole(JsonNode incident, boolean withGuesses) {
         statement(incident).ifPresent(text -> out.printf("%s%n%n", text));
         situations(incident);
         out.println("incident " + incident.path("id").asText());
@@ -75,9 +77,22 @@ record IncidentText(PrintWriter out, Colour colour) {
             timeline(findings.over(), severity -> severity.toUpperCase(Locale.ROOT));
             out.println();
         }
-        out.println("possible causes");
+        causes(incident, withGuesses);
+    }
+
+    private void causes(JsonNode incident, boolean withGuesses) {
+        List<JsonNode> shown = incident.path("causes")
+                .valueStream()
+                .filter(cause -> withGuesses || !isGuess(cause, incident))
+                .toList();
+        if (!shown.isEmpty()) {
+            out.println(
+                    shown.stream().allMatch(cause -> cause.path("proven").asBoolean())
+                            ? "proven causes"
+                            : "possible causes");
+        }
         int rank = 1;
-        for (JsonNode cause : incident.path("causes")) {
+        for (JsonNode cause : shown) {
             out.println(
                     rank + ". " + colour.strong(called(cause)) + (isUnknown(cause) ? "" : "  " + likelihood(cause)));
             facts("for", cause.path("for"));
@@ -90,6 +105,12 @@ record IncidentText(PrintWriter out, Colour colour) {
             }
             rank++;
         }
+    }
+
+    /** An open incident without situations, as from an older agent, has its step only in its causes. */
+    private static boolean isGuess(JsonNode cause, JsonNode incident) {
+        return !cause.path("proven").asBoolean(true)
+                && (!incident.path("situations").isEmpty() || incident.hasNonNull("resolved_at"));
     }
 
     /** The rows that match, with their procedures. That of the message comes first. */

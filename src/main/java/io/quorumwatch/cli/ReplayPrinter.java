@@ -13,6 +13,7 @@ import io.quorumwatch.replay.HealthChange;
 import io.quorumwatch.replay.SentMessage;
 import io.quorumwatch.restart.RestartAdvice;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -67,17 +68,14 @@ final class ReplayPrinter {
     }
 
     void sent(SentMessage message) {
-        print(
-                "message",
-                message.at(),
-                message.watched(),
-                Map.of("text", message.text()),
-                "message: " + message.text().replace("\n", "\n    "));
+        print("message", message.at(), message.watched(), Map.of("text", message.text()), "message: " + message.text());
     }
 
     private void print(String kind, Instant at, String cluster, Map<String, Object> fields, String text) {
         if (json == null) {
-            console.out().println(at + " " + cluster + " " + text);
+            // Further lines are indented, so that none can pass for another result.
+            String indented = at + " " + cluster + " " + text.replace("\n", "\n    ");
+            List.of(indented.split("\n", -1)).forEach(console.out()::println);
             return;
         }
         Map<String, Object> line = new TreeMap<>(fields);

@@ -164,6 +164,9 @@ final class StatusCommand implements Callable<Integer> {
             }
             return new Complaints(console).say(String.valueOf(unreachable.getMessage()), UNKNOWN);
         }
+        if (file != null) {
+            ignoreOwnLag((ObjectNode) health);
+        }
         JsonNode maintenance = optional(asked, "/api/v1/maintenance");
         if (format.isJson()) {
             if (!maintenance.path("windows").isEmpty()) {
@@ -187,6 +190,25 @@ final class StatusCommand implements Callable<Integer> {
                     .forEach(line -> console.out().println("  FLEET  " + line));
         }
         return console.out().checkError() ? UNKNOWN : code(health);
+    }
+
+    /** The agent of {@code --config} is busy with its own start, which says nothing about clusters that it has found ready. */
+    static void ignoreOwnLag(ObjectNode health) {
+        List<Map.Entry<String, JsonNode>> unready = unready(health);
+        if (!unready.isEmpty()
+                && unready.stream()
+                        .allMatch(component -> component.getKey().startsWith(ClusterConfig.AGENT + "/")
+                                && component.getValue().path("reason").asText().equals("lagging"))) {
+            health.put("status", "ready");
+            unready.forEach(component -> ((ObjectNode) component.getValue()).put("status", "ready"));
+        }
+    }
+
+    private static List<Map.Entry<String, JsonNode>> unready(JsonNode health) {
+        return health.path("components").properties().stream()
+                .filter(component ->
+                        !component.getValue().path("status").asText().equals("ready"))
+                .toList();
     }
 
     private JsonNode details(AgentAddress asked) {
@@ -239,15 +261,15 @@ final class StatusCommand implements Callable<Integer> {
             }
         });
         new ClusterText(console.styledOut(), colour).all(clusters);
-        List<Map.Entry<String, JsonNode>> unready = health.path("components").properties().stream()
-                .filter(component ->
-                        !component.getValue().path("status").asText().equals("ready"))
-                .toList();
+        List<Map.Entry<String, JsonNode>> unready = unready(health);
         if (components) {
             unready.forEach(component -> printComponent(component.getKey(), component.getValue(), colour));
         } else if (unready.stream()
-                .anyMatch(component -> !explained.contains(component.getKey().replaceFirst("/[^/]*$", "")))) {
-            console.out().println("  Not everything is ready, and no incident says why. Add --components to see it.");
+                .map(component -> component.getKey().replaceFirst("/[^/]*$", ""))
+                // An outage also fails the agent's scrapes.
+                .anyMatch(owner ->
+                        !explained.contains(owner) && (explained.isEmpty() || !owner.equals(ClusterConfig.AGENT)))) {
+            console.out().println("  Add --components to see everything that is not ready.");
         }
     }
 

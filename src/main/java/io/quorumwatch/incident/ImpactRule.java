@@ -45,6 +45,10 @@ final class ImpactRule {
         // The last scrape of a survivor can still show the leader that it is about to lose.
         boolean doubted = state.findings().lacksRoundAfterDowntime(state.timeline())
                 || mayLockOutClients(state)
+                || (state.plan().needsQuorum()
+                        && quorum.applies()
+                        && !quorum.voters()
+                                .haveMajorityWithout(voter -> voter.has(Presence.Witness.REFUSES) && !voter.runs()))
                 || (acceptsNoConnection(state) && !state.findings().roundProvesService(state, now))
                 || (state.plan().needsQuorum() && voters != null && voters.up() < voters.quorum());
         return new Impact(

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.CauseRanking;
 import io.quorumwatch.incident.diagnosis.CauseReport;
@@ -94,7 +95,7 @@ public final class IncidentAdvisor {
             Map<String, String> notReady,
             DcsHealth dcs,
             Instant now) {
-        if (restored != null && now.isBefore(restoredUntil)) {
+        if (restored != null && now.isBefore(restoredUntil) && !hasStoppedMemberReturned(restored)) {
             return restored;
         }
         List<Verdict> firing = active.stream()
@@ -144,5 +145,14 @@ public final class IncidentAdvisor {
     /** The causes of the incident once it is resolved. */
     public List<RankedCause> conclude(Instant now) {
         return CauseReport.ofResolved(file, now).of(causes.conclude(now));
+    }
+
+    /** The service in a message is always the present one, so its members must not be those of the journal. */
+    private boolean hasStoppedMemberReturned(Advice advice) {
+        return advice.situations().stream()
+                .filter(each -> each.cause().equals(Cause.MEMBER_STOPPED))
+                .flatMap(each -> each.subjects().stream())
+                .flatMap(name -> Stream.ofNullable(file.member(name)))
+                .anyMatch(MemberCase::answers);
     }
 }

@@ -245,7 +245,7 @@ final class IncidentFacts {
         if (error != null) {
             facts.add(new IncidentFact(Kind.ERROR, name, List.of(), null, error));
         }
-        String fatal = ProcessFacts.fatalError(file.member(member.member()));
+        String fatal = ProcessFacts.exitError(file, member.member(), now);
         if (fatal != null) {
             facts.add(new IncidentFact(Kind.FATAL_ERROR, name, List.of(), null, fatal));
         }

@@ -108,6 +108,13 @@ final class IncidentTimer {
     void update(ClusterState state, List<Verdict> firing, Instant now) {
         ServiceTimeline timeline = state.timeline();
         List<Period> periods = timeline.periods();
+        if (restored.equals(Durations.ZERO)) {
+            // A page for short outages is about all of them, also those that an earlier incident had.
+            notBefore = firing.stream()
+                    .filter(Condition.CLUSTER_NOT_READY::isOf)
+                    .map(Verdict::since)
+                    .reduce(notBefore, Instants::earlier);
+        }
         // A warning about an expiry can be dated long before the cluster was first seen.
         Instant watchedSince = periods.isEmpty() ? Instant.MIN : periods.get(0).from();
         Optional<Instant> since = firing.stream()

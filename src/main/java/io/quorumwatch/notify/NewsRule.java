@@ -209,6 +209,9 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
             case MEMBER, DATA -> first ? null : returns ? STABILITY : GATHERING;
             case UNEXPLAINED -> first ? null : returns ? STABILITY : CONFIRMATION;
             case ACTION -> {
+                if (SituationStatements.repeatsStep(key, news)) {
+                    yield null;
+                }
                 if (first || returns) {
                     yield first ? null : STABILITY;
                 }
@@ -235,12 +238,14 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
     }
 
     private @Nullable Duration afterEnd(Statement kind, String key, News news) {
+        // With nothing left to do, a person can wait for the resolution a little longer.
+        Duration confirmation = news.current().contains(GENERAL_STEP) ? CONFIRMATION.multipliedBy(2) : CONFIRMATION;
         return switch (kind) {
             case DISRUPTIVE_STEP -> Duration.ZERO;
-            case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? (forPeople ? null : STABILITY) : CONFIRMATION;
+            case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? (forPeople ? null : STABILITY) : confirmation;
             case SEVERITY ->
-                forPeople && key.equals(Statement.SEVERITY.key(Severity.CRITICAL.word())) ? null : CONFIRMATION;
-            case PAGE, NOT_PROVEN -> CONFIRMATION;
+                forPeople && key.equals(Statement.SEVERITY.key(Severity.CRITICAL.word())) ? null : confirmation;
+            case PAGE, NOT_PROVEN -> confirmation;
             case CAUSE, MEMBER, UNEXPLAINED -> forPeople ? null : STABILITY;
             case CHANGED, ABSENT_AGAIN, LINGERING, FIRST_STEP, ACTION, DATA, ROUTINE, TYPED -> null;
         };

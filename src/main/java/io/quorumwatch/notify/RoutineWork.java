@@ -143,8 +143,7 @@ final class RoutineWork {
         boolean listed = countsPatching(condition)
                 || CONSEQUENCES.contains(condition.condition())
                 || condition.condition().equals(SEALED)
-                || (lookup.mayFollowFromStop(condition)
-                        && situationsOf(condition).allMatch(each -> isOnlyAbsence(each, condition)));
+                || lookup.mayFollowFromStop(condition);
         if (!listed
                 || severalDown
                 || condition.severity().pages()
@@ -173,13 +172,6 @@ final class RoutineWork {
                 && member != null
                 && notable.patched().contains(member)
                 && facts(IncidentFact.Kind.RESTARTED, member) <= 2;
-    }
-
-    /** A symptom can outlast the absence that led to it, and is then a situation of its own. */
-    private static boolean isOnlyAbsence(Situation situation, IncidentCondition condition) {
-        return ABSENCES.contains(situation.cause())
-                || situation.cause().equals(Cause.UNKNOWN)
-                || situation.cause().equals(condition.condition());
     }
 
     private static boolean needsPerson(Situation situation, IncidentCondition condition) {

@@ -106,6 +106,18 @@ final class SituationStatements {
                                 + key.substring(start.length()));
     }
 
+    /** Whether the latest message gave the same step, and asked to run this command for other members. A further failure is news by itself. */
+    static boolean repeatsStep(String key, News news) {
+        String run = Statement.ACTION.key(describe(Action.Kind.RUN, ""));
+        int endOfCommand = key.indexOf(' ', run.length());
+        return key.startsWith(run)
+                && endOfCommand > 0
+                && news.stillSays(Statement.FIRST_STEP)
+                && news.latest().stream()
+                        .anyMatch(said -> said.startsWith(key.substring(0, endOfCommand + 1))
+                                && news.current().contains(said));
+    }
+
     /** Whether the key is about the step, and not about the cluster. */
     static boolean isOfStep(String key) {
         Statement kind = Statement.kindOf(key);

@@ -37,9 +37,8 @@ record ProfileRefusals(ClusterState state, ObservedMember target, List<String> r
     private Optional<Match> match(Refusal refusal) {
         List<String> members = (refusal.anyMember() ? state.members() : List.of(target))
                 .stream()
-                        // A silent member keeps its data, but may have lost its role.
                         .filter(member ->
-                                refusal.protectsData() ? member.reachability(now) != Reachability.REFUSED : member.up())
+                                member.reachability(now) != Reachability.REFUSED && !hasLostRole(member, refusal))
                         .filter(member -> member.signals().get(refusal.signal())
                                 > refusal.above().in(state.plan()))
                         .map(ObservedMember::name)
@@ -64,5 +63,17 @@ record ProfileRefusals(ClusterState state, ObservedMember target, List<String> r
                         .allMatch(member -> member.up()
                                 && now.isBefore(member.staleAt())
                                 && member.signals().isTrue(signal)));
+    }
+
+    /** A silent member keeps its data and its faults, but not its role once its peers have lost it or one of them has that role. */
+    private boolean hasLostRole(ObservedMember member, Refusal refusal) {
+        if (member.up() || refusal.protectsData() || refusal.anyMember()) {
+            return false;
+        }
+        return state.picture(now).presence(member.name()).isGone()
+                || state.members().stream()
+                        .anyMatch(peer -> peer.up()
+                                && peer.signals().get(refusal.signal())
+                                        > refusal.above().in(state.plan()));
     }
 }

@@ -24,7 +24,8 @@ record RestartsUnderWay(ClusterState state, ObservedMember target, RestartQuorum
 
     List<String> members() {
         return Stream.concat(quorum.replicas().stream(), new Providers(state, now).all().stream())
-                .filter(peer -> !peer.equals(target) && !isCrashLooping(peer) && isRestarting(peer))
+                .filter(peer ->
+                        !peer.equals(target) && !isCrashLooping(peer) && (isRestarting(peer) || mayBeElected(peer)))
                 .map(ObservedMember::name)
                 .distinct()
                 .sorted()
@@ -74,5 +75,16 @@ record RestartsUnderWay(ClusterState state, ObservedMember target, RestartQuorum
 
     private static boolean isOutsideGroup(ObservedMember member) {
         return member.signals().isFalse(Signal.IN_GROUP);
+    }
+
+    /** The repair of a peer may be enough for an election, which the restart of the degraded elector would interrupt. */
+    private boolean mayBeElected(ObservedMember peer) {
+        Instant startedAt = peer.lifecycle().startedAt();
+        return target.current(Signal.ELECTOR) > 0
+                && target.current(Signal.DEGRADED) > 0
+                && state.leaders(now).isEmpty()
+                && peer.up()
+                && startedAt != null
+                && now.isBefore(startedAt.plus(state.plan().electionAllowance().multipliedBy(2)));
     }
 }

@@ -17,13 +17,15 @@ import org.jspecify.annotations.Nullable;
  * @param leader the leader at the latest proof of service
  * @param committedAt the latest commit that a follower or a write check has shown
  * @param pause the latest gap between two commits. A follower can show the next leader's commits before that leader is scraped
+ * @param soundAt when that leader last responded without a fault
  */
 record FailureOnset(
         @Nullable String leader,
         Instant committedAt,
-        @Nullable Pause pause) {
+        @Nullable Pause pause,
+        Instant soundAt) {
 
-    static final FailureOnset NONE = new FailureOnset(null, Instant.MIN, null);
+    static final FailureOnset NONE = new FailureOnset(null, Instant.MIN, null, Instant.MIN);
 
     /** A time without commits. */
     record Pause(Instant from, Instant until) {}
@@ -34,7 +36,11 @@ record FailureOnset(
         String name = current == null ? null : current.name();
         Instant at = Instants.later(committedAt, followerCommits(cluster, name) ? now : lastWrite(cluster));
         boolean paused = at.isAfter(committedAt.plus(cluster.plan().staleAfter()));
-        return new FailureOnset(name, at, paused ? new Pause(committedAt, at) : pause);
+        boolean sound = current != null
+                && current.up()
+                && current.name().equals(cluster.reading().member())
+                && cluster.servingHistory(current.name()).isSound();
+        return new FailureOnset(name, at, paused ? new Pause(committedAt, at) : pause, sound ? now : soundAt);
     }
 
     /** Since when the leader has neither responded nor committed; now if it responds. */
@@ -46,7 +52,7 @@ record FailureOnset(
     Instant ofOutage(ClusterState cluster, Instant unprovenSince) {
         boolean busy = pause != null && committedAt.isAfter(pause.until());
         return busy && committedAt.isAfter(unprovenSince.minus(longestFailover(cluster)))
-                ? Instants.earlier(unprovenSince, committedAt)
+                ? Instants.earlier(unprovenSince, notBeforeApproval(cluster, committedAt))
                 : unprovenSince;
     }
 
@@ -62,7 +68,17 @@ record FailureOnset(
                 && (cluster.claimants().contains(former)
                         || !cluster.servingHistory(former.name()).isSound())
                 && committed.isAfter(end.minus(longestFailover(cluster)));
-        return deposed ? committed : silentSince(cluster, committed, end);
+        return deposed ? notBeforeApproval(cluster, committed) : silentSince(cluster, committed, end);
+    }
+
+    /** If the leader was healthy when its restart was approved, an earlier lack of commits was only a lack of writes. */
+    private Instant notBeforeApproval(ClusterState cluster, Instant lastCommit) {
+        return cluster.approvals().stream()
+                .filter(approval -> approval.member().equals(leader))
+                .map(Approval::from)
+                .filter(approvedAt -> !approvedAt.isAfter(
+                        soundAt.plus(cluster.plan().cluster().pollEvery())))
+                .reduce(lastCommit, Instants::later);
     }
 
     /** See {@link ServiceTimeline.Period#lostMember}. */

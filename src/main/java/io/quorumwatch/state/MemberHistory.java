@@ -40,6 +40,7 @@ public final class MemberHistory {
     /** Records the member's scrape, which produced this state. */
     void accept(ClusterState state, ObservedMember next) {
         MemberReading reading = state.reading();
+        starts.expect(state.approvals(), reading.member(), reading.answeredAt());
         starts.accept(reading, state.plan());
         refusals.accept(state);
         outage.accept(next.connectivity(), reading);

@@ -67,6 +67,11 @@ public final class StartHistory {
     /** Whether the next start is the first in a pod that replaces a deleted one. */
     private boolean awaitsNewPod;
 
+    /** The latest approval of its restart, and whether that still excuses a start. */
+    private @Nullable Approval approval;
+
+    private boolean awaitsApprovedStart;
+
     private boolean podEvicted;
     private boolean booting;
     private boolean refusing;
@@ -83,7 +88,7 @@ public final class StartHistory {
         @Nullable
         Instant loggedAt;
 
-        /** It followed the deletion of a pod, or its own pod has been deleted since. */
+        /** It followed an approval or the deletion of a pod, or its own pod has been deleted since. */
         boolean excused;
 
         boolean mayBePlanned;
@@ -112,6 +117,23 @@ public final class StartHistory {
             add(restored);
             restored.mayBePlanned = false;
             knownSince = time;
+        }
+    }
+
+    /** Takes the cluster's approvals before a scrape of the member. One that was given while it ran excuses its next start. */
+    public void expect(List<Approval> approvals, String member, Instant now) {
+        Approval held = null;
+        for (Approval each : approvals) {
+            held = each.member().equals(member) && now.isBefore(each.until()) ? each : held;
+        }
+        if (held == null) {
+            awaitsApprovedStart = false;
+        } else if (!held.equals(approval)) {
+            Instant from = held.from();
+            approval = held;
+            awaitsApprovedStart = lastScrapedAt != null
+                    && (!refusing || refusals.getLast().first().isAfter(from))
+                    && restarts.stream().noneMatch(start -> start.at().isAfter(from));
         }
     }
 
@@ -312,7 +334,8 @@ public final class StartHistory {
         if (restarts.size() > CAPACITY) {
             restarts.removeFirst();
         }
-        added.excused = awaitsNewPod;
+        added.excused = awaitsNewPod || awaitsApprovedStart;
+        awaitsApprovedStart = false;
         awaitsNewPod = false;
         added.mayBePlanned = restarts.stream().filter(start -> !start.excused).count() <= PLANNED_ALLOWANCE;
     }
@@ -351,7 +374,11 @@ public final class StartHistory {
                 restarts.stream().sorted(Comparator.comparing(Start::at)).toList()) {
             Instant at = start.at();
             boolean awaitsLog = logFollowed && start.loggedAt == null && now.isBefore(at.plus(LOG_DELAY));
-            boolean planned = start.mayBePlanned && (awaitsLog || plannedStops.anyBetween(previous, at));
+            boolean orderly = plannedStops.anyBetween(previous, at);
+            // Crashes do not use up the first orderly stop, which is usually their repair.
+            boolean planned = start.mayBePlanned
+                    ? awaitsLog || orderly
+                    : orderly && !plannedStops.anyBetween(at.minus(WINDOW), previous);
             if (at.isAfter(now.minus(WINDOW)) && (start.failed || !(planned || start.excused))) {
                 unplanned.add(at);
             }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.cli.agent.AgentAnswers;
 import io.quorumwatch.cli.agent.FakeAgent;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -139,5 +140,22 @@ class ExplainCommandTest {
 
         assertThat(cli.run("explain", "--url", agent.url()).outLines())
                 .contains("  acknowledged by kim at 2026-05-01T12:02:00Z: on it");
+    }
+
+    @Test
+    void unprovenCausesNeedTheFlag() {
+        JsonObject incident = new JsonObject(AgentAnswers.OPEN)
+                .put("situations", JsonArray.of(JsonObject.of("row", "member-stopped", "next", "start m2")));
+        incident.getJsonArray("causes").getJsonObject(0).put("proven", true);
+        incident.getJsonArray("causes").getJsonObject(1).put("proven", false);
+        agent.says("/api/v1/incidents", 200, "{\"incidents\":[" + incident + "]}");
+
+        assertThat(cli.run("explain", "--url", agent.url()).out())
+                .contains("proven causes", "1. member-stopped")
+                .doesNotContain("link-cut");
+        assertThat(cli.run("explain", "--all-causes", "--url", agent.url()).out())
+                .contains("link-cut");
+        assertThat(cli.run("explain", "--format", "json", "--url", agent.url()).out())
+                .contains("link-cut");
     }
 }

@@ -57,7 +57,8 @@ class ReplayCommandTest {
                 .asString()
                 .startsWith("Resolved: ");
         assertThat(CliHarness.ofProgram().run("replay", "--messages", outage).out())
-                .contains(" message: Resolved: ");
+                .contains(" message: Resolved: ", "\n    Next: ")
+                .doesNotContain("u000A");
         assertThat(CliHarness.ofProgram().run("replay", outage).out()).doesNotContain(" message: ");
     }
 

@@ -5,11 +5,14 @@ import static io.quorumwatch.cli.agent.AgentAnswers.health;
 import static io.quorumwatch.cli.agent.AgentAnswers.openWith;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.cli.agent.FakeAgent;
 import io.quorumwatch.config.TestVocabulary;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -306,5 +309,32 @@ class StatusCommandTest {
                         .code())
                 .isEqualTo(2);
         assertThat(cli.run("status", "--watch", "--config", "any.yaml").code()).isEqualTo(2);
+    }
+
+    @Test
+    void nothingContradictsTheIncidentOfALostQuorum() {
+        agent.says(
+                        "/health",
+                        503,
+                        health("not_ready", "acme/bond not_ready quorum-lost", "agent/scrape affected most-looks-fail"))
+                .says(
+                        "/api/v1/incidents",
+                        200,
+                        openWith(
+                                finding("quorum-margin", null, "12:00:32", false),
+                                finding("quorum-lost", null, "12:00:55", true)));
+
+        assertThat(ask().out()).contains("quorum-lost").doesNotContain("--components", "resolved");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"acme/bond ready, ready", "acme/bond affected partition, affected"})
+    void aBriefWatchIgnoresOnlyItsOwnLag(String component, String status) throws IOException {
+        ObjectNode report =
+                (ObjectNode) new ObjectMapper().readTree(health("affected", component, "agent/loop affected lagging"));
+
+        StatusCommand.ignoreOwnLag(report);
+
+        assertThat(report.path("status").asText()).isEqualTo(status);
     }
 }

@@ -113,6 +113,52 @@ class RecordedMessagesTest {
                         update -> assertThat(update).contains("client requests to m2 are failing"));
     }
 
+    @Test
+    void aWrongPeerCertificateIsStillStatedOnceNoMemberResponds() {
+        assertThat(messagesOf("recordings/etcd/copied-peer-certificate"))
+                .filteredOn(message -> message.contains("(page)"))
+                .first()
+                .asString()
+                .contains("the peer certificate of etcd-2 and etcd-3 was invalid when last seen at 14:31:");
+        assertThat(messages)
+                .noneMatch(message -> message.contains("agent's network") || message.contains("LimitNOFILE"));
+    }
+
+    @Test
+    void twoLeadersWithDifferentClusterIdsAreASplitBrain() {
+        assertThat(messagesOf("recordings/etcd/old-members-return").get(0))
+                .contains("(split brain)", "stop the old members");
+    }
+
+    @Test
+    void aStepForEveryMemberIsNotRepeatedWhenAnotherJoins() {
+        assertThat(messagesOf("recordings/etcd/power-cut-restored"))
+                .filteredOn(message -> message.contains("stop the clients that write"))
+                .hasSize(1);
+    }
+
+    @Test
+    void aLostElectorIsReplacedAndItsSuccessorIsLeftToElect() {
+        Replayed run = play("recordings/netsy/elector-host-lost");
+
+        assertThat(messages)
+                .noneMatch(message -> message.contains("Next: Restart node-1"))
+                .anyMatch(message -> message.contains("Restore or replace node-3"));
+        assertThat(run.adviceAt(run.secondOf(Instant.parse("2026-12-31T15:04:00Z")), "node-3")
+                        .message())
+                .doesNotContain("node-3 is the Elector");
+    }
+
+    @Test
+    void aNodeThatHasCaughtUpIsNotSaidToFallBehind() {
+        assertThat(Replayed.of("recordings/zksync/slow-node-modelled").incidents())
+                .filteredOn(incident -> incident.conditions().stream()
+                        .anyMatch(each -> each.condition().equals("sync-behind") && each.recovering()))
+                .isNotEmpty()
+                .flatExtracting(Incident::situations)
+                .noneMatch(each -> each.cause().equals("sync-behind"));
+    }
+
     private List<String> messagesOf(String recording) {
         var unused = play(recording);
         return messages;

@@ -130,4 +130,10 @@ class RestartRecordingsTest {
                         .message())
                 .contains("pauses while it restarts", "without approval");
     }
+
+    @Test
+    void aReplicaThatAnswersReadsIsNotSaidToServeNobody() {
+        assertThat(Replayed.of("recordings/patroni/replica-wal-removed").advice())
+                .anyMatch(change -> change.advice().message().startsWith("pg-3 only answers reads"));
+    }
 }

@@ -39,6 +39,7 @@ class CrashLoopHistoriesTest {
             boolean logs = random.nextBoolean();
             StartHistory history = running();
             List<Instant> all = new ArrayList<>();
+            List<Instant> orderly = new ArrayList<>();
             List<Instant> expected = new ArrayList<>();
             Instant at = START;
             boolean up = true;
@@ -53,8 +54,14 @@ class CrashLoopHistoriesTest {
 
                 Instant windowStart = at.minus(StartHistory.WINDOW);
                 boolean planned = restart == Restart.SHUTDOWN || restart == Restart.REPAIR;
-                if (!planned || all.stream().filter(windowStart::isBefore).count() >= 3) {
+                boolean beyondAllowance =
+                        all.stream().filter(windowStart::isBefore).count() >= 3
+                                && orderly.stream().anyMatch(windowStart::isBefore);
+                if (!planned || beyondAllowance) {
                     expected.add(at);
+                }
+                if (planned) {
+                    orderly.add(at.minusSeconds(restart == Restart.REPAIR ? 3 : 2));
                 }
                 all.add(at);
                 expected.removeIf(each -> !each.isAfter(windowStart));

@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -252,5 +253,36 @@ class StartHistoryTest {
         assertThat(first.times()).containsExactly(at(11));
         assertThat(first.lastScrapeBeforeStart(at(5))).isEqualTo(at(0));
         assertThat(first.lastScrapeBeforeStart(at(11))).isNull();
+    }
+
+    @Test
+    void anApprovalExcusesOneStartOfARunningMember() {
+        List<Approval> approvals = List.of(new Approval("kv", "m1", at(0), at(600)));
+        for (int second = 10; second <= 70; second += 30) {
+            starts.expect(approvals, "m1", at(second));
+            starts.scraped(at(second), false);
+        }
+
+        assertThat(starts.unplanned(at(80))).containsExactly(at(40), at(70));
+    }
+
+    @Test
+    void anApprovalDoesNotExcuseTheCrashBeforeIt() {
+        starts.refused(at(-5));
+        starts.expect(List.of(new Approval("kv", "m1", at(0), at(600))), "m1", at(10));
+        starts.scraped(at(10), false);
+
+        assertThat(count()).isEqualTo(1);
+    }
+
+    @Test
+    void theOrderlyRestartAfterACrashLoopIsNoFurtherCrash() {
+        for (int second = 0; second < 100; second += 20) {
+            starts.scraped(at(second), false);
+        }
+        starts.plannedStops().add(at(200));
+        starts.scraped(at(202), false);
+
+        assertThat(count()).isEqualTo(5);
     }
 }

@@ -190,6 +190,10 @@ public final class EarlierCauses {
         Hypothesis hypothesis = proposal.hypothesis(cause.id());
         Evidence evidence =
                 hypothesis == null ? cause.evidence() : cause.evidence().plus(Evidence.lacking(hypothesis));
+        if (cause.isProven()) {
+            // What is seen after a proven fault is no evidence against it.
+            evidence = Evidence.observed(evidence.supporting());
+        }
         Candidate recalled = cause.in(
                 fault.ended() ? Phase.ENDED : Phase.UNCONFIRMED, evidence.inThePast(), fault.leftBehind(proposal));
         Candidate repair = proposal.candidate(

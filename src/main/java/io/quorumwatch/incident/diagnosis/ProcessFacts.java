@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -38,6 +39,24 @@ public final class ProcessFacts {
                         || (last != null && event.at().isBefore(last.askedAt().minusSeconds(1)))
                 ? null
                 : event.line();
+    }
+
+    /** As {@link #fatalError}, but also of a member in a crash loop, which can respond for seconds before each exit. */
+    public static @Nullable String exitError(CaseFile file, String name, Instant now) {
+        MemberCase member = file.member(name);
+        LogEvent event = member == null ? null : member.events().lastEvent(LogEvent.FATAL_ERROR);
+        return event != null
+                        && file.stands(Condition.CRASH_LOOP, name)
+                        && now.isBefore(event.at().plus(JOINS_WITHIN))
+                ? event.line()
+                : fatalError(member);
+    }
+
+    /** Whether a new process has opened the member's port, and responds to nothing.  */
+    public static boolean listensWithoutJoining(MemberCase member) {
+        return Starting.concerns(member)
+                && member.port().refusedAt() != null
+                && member.port().takesSince() != null;
     }
 
     /** Whether its scrapes get status 500, from itself or from a proxy such as etcd's grpc-proxy. */

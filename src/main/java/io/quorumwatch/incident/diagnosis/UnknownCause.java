@@ -114,8 +114,10 @@ public final class UnknownCause {
                     && file.state().picture(now).presence(member.name()).has(Presence.Witness.MAJORITY_COMMITS)) {
                 return Step.of("unknown.hidden", member);
             }
+
             if (member != null && Starting.concerns(member)) {
-                return Step.of("unknown.unreachable", member);
+                return Step.of("unknown.unreachable", member)
+                        .with("listening", ProcessFacts.listensWithoutJoining(member));
             }
             if (!lateMembers(verdict).isEmpty()) {
                 return new Step(

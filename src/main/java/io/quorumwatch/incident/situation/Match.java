@@ -40,7 +40,7 @@ record Match(Row row, List<Candidate> findings, List<Verdict> leads, boolean exp
                 procedures.restarts(findings, noted()),
                 first.isProven(),
                 false,
-                row.urgent());
+                row.urgent() || scene.threatensData(first));
     }
 
     /** The conditions whose notes belong to its procedure. */

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ServiceNeeds;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -77,8 +79,29 @@ public record Scene(
     private Stream<Candidate> present() {
         return proposal.candidates().stream()
                 .filter(each -> each.phase() == Phase.PRESENT && (each.isProven() || isWorthChecking(each)))
+                .filter(each -> !isRecovering(each))
                 .sorted(Comparator.comparing((Candidate each) -> !votes(each))
                         .thenComparing(each -> String.valueOf(each.id().subject())));
+    }
+
+    /** Whether the finding restates a condition that is no longer true, and only waits out its recovery period. */
+    private boolean isRecovering(Candidate finding) {
+        return finding.restatesCondition()
+                && published.stream()
+                        .anyMatch(each -> finding.is(each.condition())
+                                && Objects.equals(each.subject(), finding.id().subject())
+                                && each.recovering()
+                                && !each.flapping());
+    }
+
+    /** In an outage, only the rows that are urgent themselves come before the step that restores service. */
+    boolean threatensData(Candidate finding) {
+        CauseSpec cause = file.runbook().cause(finding.id().cause());
+        return finding.isProven()
+                && cause != null
+                && cause.dataAtRisk()
+                && !isDown()
+                && !stopped.containsKey(finding.id().subject());
     }
 
     /** An unproven cause must be able to explain what is wrong now. A flapping network is also the suspect between two interruptions. */
@@ -152,6 +175,11 @@ public record Scene(
     Stream<Candidate> neededMembers() {
         boolean needed = proven(Cause.MEMBER_STOPPED).anyMatch(each -> QuorumFacts.restoresService(each.step()));
         return proven(Cause.MEMBER_STOPPED).filter(each -> needed);
+    }
+
+    Stream<Candidate> agentCutOff() {
+        boolean reachesAPort = file.committee().stream().anyMatch(ProcessFacts::listensWithoutJoining);
+        return possible(Cause.WATCHER_CUT_OFF).filter(each -> !isDown() && (each.isProven() || !reachesAPort));
     }
 
     Stream<Candidate> fenced() {

@@ -126,10 +126,7 @@ public final class SituationTable {
                             "client-certificate-required",
                             "certificate-untrusted",
                             "monitoring-port-closed")),
-            row(
-                    "agent-cut-off",
-                    "The agent reaches too few members, and no outage is proven",
-                    s -> s.possible(Cause.WATCHER_CUT_OFF).filter(each -> !s.isDown())));
+            row("agent-cut-off", "The agent reaches too few members, and no outage is proven", Scene::agentCutOff));
 
     /** These rows know what is wrong, but not why. Their steps only check. */
     private static final List<Row> INVESTIGATE = List.of(

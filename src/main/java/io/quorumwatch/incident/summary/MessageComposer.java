@@ -64,7 +64,8 @@ public final class MessageComposer {
                     .map(Prose::sentence)
                     .forEach(sentences::add);
         }
-        sentences.add(incident.resolved() || leading.proven() ? "" : Prose.sentence(seen.restarts()));
+        boolean statesPast = incident.resolved() || (mainFault().isEmpty() && summary.service() == Service.SERVING);
+        sentences.add(statesPast || leading.proven() ? "" : Prose.sentence(seen.restarts()));
         sentences.add(Prose.sentence(seen.failovers()));
         return sentences.stream().filter(each -> !each.isEmpty()).distinct().collect(Collectors.joining(" "));
     }
@@ -164,6 +165,7 @@ public final class MessageComposer {
         List<String> facts = new ArrayList<>(essentialFacts());
         facts.addAll(context(note));
         facts.add(impact.equals(state()) ? pastOutage() : "");
+        facts.add(observations.effectOn(leading));
         String label = step().equals(summary.nextSteps()) ? "Details" : "Full procedure";
         String details = label + ": `quorumwatch explain " + incident.watched() + "`";
         WatchPlan plan = summary.plan();
@@ -301,7 +303,9 @@ public final class MessageComposer {
             String total = summary.service() == Service.NOT_SERVING ? "at least " + downtime : downtime;
             return state() + (again ? " again (" : " (") + durations.outages() + " outages, " + total + " in total)";
         }
-        return again ? state() + " again after " + downtime : state();
+        // It may also have been down while it could not be seen.
+        String bound = durations.unseenMs() > durations.downMs() ? "at least " : "";
+        return again ? state() + " again after " + bound + downtime : state();
     }
 
     private Message resolution(String note, String lastFault) {

@@ -4,6 +4,8 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.Serving;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,15 +19,46 @@ record Observations(IncidentSummary summary) {
 
     /** What has happened to the members; empty if none restarted or was out of the agent's reach. */
     String past() {
+        WatchPlan plan = summary.plan();
         List<String> restarted = members(Kind.RESTARTED).stream().distinct().toList();
         List<String> unreachable = members(Kind.WAS_UNREACHABLE).stream()
                 .filter(member -> !restarted.contains(member))
+                // One that was removed has never returned.
+                .filter(member -> plan == null || plan.knows(member))
                 .toList();
         return (clause(restarted, " restarted.", " restarted.")
                         + (unreachable.isEmpty()
                                 ? ""
                                 : " The agent could not reach " + Prose.list(unreachable) + " for a while."))
                 .strip();
+    }
+
+    /** What the fault of a member that still responds has cost a serving cluster: its leadership, or else its clients. Otherwise empty. */
+    String effectOn(Situation fault) {
+        Impact impact = summary.incident().impact();
+        if (impact == null
+                || impact.service() != Impact.Service.SERVING
+                || fault.title() == null
+                || fault.subjects().size() != 1) {
+            return "";
+        }
+        String member = fault.subjects().get(0);
+        String reason = impact.members().get(member);
+        if (Serving.Reason.DOWN.word().equals(reason)) {
+            return "";
+        }
+        boolean failsClients = Serving.Reason.STALLED.word().equals(reason)
+                || Serving.Reason.UNHEALTHY.word().equals(reason);
+        return summary.facts()
+                .facts(Set.of(Kind.LEADER_CHANGED))
+                .reduce((earlier, later) -> later)
+                .filter(change -> change.members().contains(member))
+                .map(change -> Prose.list(change.peers()) + " has taken over as the "
+                        + summary.facts().leader() + ".")
+                .orElse(
+                        failsClients && fault.cause().equals("disk-slow")
+                                ? "Requests through " + member + " may time out."
+                                : "");
     }
 
     /** What a fault of these members cannot have led to: the absence of other members, and in an outage their links. */

@@ -90,9 +90,11 @@ public final class JoinDiagnosis implements Diagnosis {
     static Step step(String remedy, MemberCase member, Peer entry) {
         Step step = Step.of(remedy, member).with("id", entry.id());
         String url = entry.peerUrl();
-        return url == null
-                ? step
-                : step.with("peer_url", url).with("peer_address", url.substring(url.indexOf("//") + 2));
+        return url == null ? step : withPeerUrl(step, url);
+    }
+
+    static Step withPeerUrl(Step step, String url) {
+        return step.with("peer_url", url).with("peer_address", url.substring(url.indexOf("//") + 2));
     }
 
     /** A leader also tries to send snapshots to a member that it cannot reach, so the link must be up. */

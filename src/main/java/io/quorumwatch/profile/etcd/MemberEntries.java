@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Matches configured members to the entries of etcd's member list, also those that have not reported their present id. */
 final class MemberEntries {
@@ -38,12 +39,12 @@ final class MemberEntries {
     private static Optional<Peer> byHost(
             ClusterState state, ObservedMember member, List<Peer> list, List<Peer> unclaimed) {
         List<Peer> candidates =
-                unclaimed.stream().filter(peer -> isAt(member, peer)).toList();
+                unclaimed.stream().filter(peer -> isAt(member, peer.peerUrl())).toList();
         if (candidates.size() != 1) {
             return Optional.empty();
         }
         long rivals = state.members().stream()
-                .filter(other -> isAt(other, candidates.get(0))
+                .filter(other -> isAt(other, candidates.get(0).peerUrl())
                         && list.stream().noneMatch(peer -> peer.id().equals(other.identity())))
                 .count();
         return rivals == 1 ? Optional.of(candidates.get(0)) : Optional.empty();
@@ -59,9 +60,20 @@ final class MemberEntries {
                 .orElse(List.of());
     }
 
-    private static boolean isAt(ObservedMember member, Peer peer) {
+    /** Whether this was the member's peer URL: by any last member list, or because no other member is on its host. */
+    static boolean wasAt(ClusterState state, ObservedMember member, String peerUrl) {
+        boolean listed = state.members().stream()
+                .flatMap(each -> Stream.ofNullable(each.status().members()))
+                .flatMap(List::stream)
+                .anyMatch(peer -> peer.id().equals(member.identity()) && peerUrl.equals(peer.peerUrl()));
+        return listed
+                || state.members().stream()
+                        .allMatch(each -> isAt(each, peerUrl) == each.name().equals(member.name()));
+    }
+
+    private static boolean isAt(ObservedMember member, @Nullable String peerUrl) {
         URI metrics = member.config().metrics();
-        String host = peer.peerUrl() == null ? null : UrlHost.host(URI.create(peer.peerUrl()));
+        String host = peerUrl == null ? null : UrlHost.host(URI.create(peerUrl));
         return metrics != null && host != null && host.equalsIgnoreCase(UrlHost.host(metrics));
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.etcd;
 
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -11,11 +12,13 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.PeerFacts;
+import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A member that leads a cluster of its own. To its peers it looks cut off, but a leader that is cut off steps down. Either it was
@@ -24,6 +27,7 @@ import java.util.List;
 public final class OwnClusterDiagnosis implements Diagnosis {
 
     private static final String RESET = "cluster-reset";
+    private static final String SPLIT_BRAIN = "split-brain";
 
     /** A leader without a quorum has stepped down, and reported it, within this time. */
     private static final Duration STEP_DOWN = Duration.ofSeconds(10);
@@ -58,7 +62,27 @@ public final class OwnClusterDiagnosis implements Diagnosis {
                         .provenIf(isOnlyMember(member)));
             }
         }
+        twoClusters(file).ifPresent(hypotheses::add);
         return hypotheses;
+    }
+
+    /** Old members that return after a recovery still form their cluster. A leader without followers has a more exact cause. */
+    private static Optional<Hypothesis> twoClusters(CaseFile file) {
+        List<ObservedMember> leaders = file.state().members().stream()
+                .filter(member -> member.current(Signal.LEADS) > 0 && member.current(Signal.BONDS) > 0)
+                .filter(member -> member.status().clusterId() != null)
+                .toList();
+        if (leaders.stream()
+                        .map(leader -> leader.status().clusterId())
+                        .distinct()
+                        .count()
+                < 2) {
+            return Optional.empty();
+        }
+        String names = Prose.list(leaders.stream().map(ObservedMember::name).toList());
+        Fact rivals = Fact.observed(() -> names + " lead, and report different cluster ids");
+        return Optional.of(Hypothesis.proven(
+                SPLIT_BRAIN, null, List.of(rivals), () -> Step.of(SPLIT_BRAIN).with("leaders", names)));
     }
 
     @Override

@@ -8,14 +8,19 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
+import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +30,17 @@ public final class PeerCertificateDiagnosis implements Diagnosis {
 
     private static final String INVALID = "peer-certificate-invalid";
     private static final String CLIENT_EXPIRED = "certificate-expired";
+    private static final String CHECKED_AT = "checked_at";
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
+        if (file.members().stream().noneMatch(MemberCase::answers)) {
+            return file.members().stream()
+                    .flatMap(member -> lastSeenInvalid(file, member).stream())
+                    .toList();
+        }
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.members()) {
             MemberEntries.of(file.state(), member.name()).filter(Peer::usesTls).ifPresent(entry -> {
@@ -90,14 +103,31 @@ public final class PeerCertificateDiagnosis implements Diagnosis {
                         Fact.unknown(() -> "whether its peers trust " + subject + ", whose name and dates are valid"));
             }
         }
-        return new Hypothesis(
-                        INVALID,
-                        member.name(),
-                        required,
-                        supporting,
-                        List.of(),
-                        () -> JoinDiagnosis.step(INVALID, member, entry))
-                .provenBy(supporting);
+        Step step = JoinDiagnosis.step(INVALID, member, entry);
+        Step next = supporting.isEmpty() ? step : step.with(CHECKED_AT, TIME.format(now));
+        return new Hypothesis(INVALID, member.name(), required, supporting, List.of(), () -> next).provenBy(supporting);
+    }
+
+    /** Members that restart with such certificates respond to nothing, so the last response is all the evidence that there will be. */
+    private static Optional<Hypothesis> lastSeenInvalid(CaseFile file, MemberCase member) {
+        MemberReading last = file.members().stream()
+                .flatMap(each -> Stream.ofNullable(each.page()))
+                .filter(reading -> !reading.status().peerCertificates().isEmpty())
+                .max(Comparator.comparing(MemberReading::answeredAt))
+                .orElse(null);
+        if (last == null) {
+            return Optional.empty();
+        }
+        Instant at = last.answeredAt();
+        Fact seen = Fact.observed(() ->
+                "the peer certificate of " + member.name() + " had a wrong name or had expired at " + Fact.time(at));
+        return last.status().peerCertificates().stream()
+                .filter(each -> each.invalidAt(at)
+                        && MemberEntries.wasAt(file.state(), member.history().observed(), each.url()))
+                .findFirst()
+                .map(each -> JoinDiagnosis.withPeerUrl(Step.of(INVALID + ".earlier", member), each.url())
+                        .with(CHECKED_AT, TIME.format(at)))
+                .map(step -> Hypothesis.proven(INVALID, member.name(), List.of(seen), () -> step));
     }
 
     private static Fact cannotRejoin(CaseFile file, MemberCase member, Peer entry, Instant now) {

@@ -31,6 +31,8 @@
 .unreachable: it does not respond at all
 
 # By the detail in its `if` or `unless`.
+"checked_at": the agent has seen the fault in the certificate
+"listening=true": its port is open again after a restart
 "accepting": new connections succeed again
 "all_needed": service needs several stopped members
 "awaits_primary": it waits for the former Primary

@@ -369,10 +369,13 @@ causes:
     proof: The agent saw the others start, and its port has always refused connections.
     explains: [member-down, member-booting, connectivity, leader-absent, leader-multiple, election-fruitless, progress, rounds]
     remedy:
-      check: Compare the settings of {member} with those of its peers.
+      brief: &not-joined >-
+        {log-tail} to see why it has not joined.
+      check: >-
+        {log-tail} to see why it has not joined. If that shows no reason, compare its settings with those of its peers.
       step: Then {restart}.
-      action: {inspect: configuration}
-      then: {restart: member}
+      action: {inspect: log}
+      then: [{inspect: configuration}, {restart: member}]
   voter-not-started:
     summary: A voter was added to the {term:cluster} and has not started. It already counts for the quorum.
     proof: The members list it, and none has ever had a link to it.
@@ -467,13 +470,13 @@ causes:
     summary: A member is running again after a restart, but receives nothing from the {term:leader}.
     explains: [client-check-failing, connectivity, progress]
     remedy:
-      brief: Check that the member list has the present address of {member}, and that it and {leader-name} reach each other's peer ports.
+      brief: *not-joined
       check: >-
-        Check that the {term:cluster}'s member list has the present address of {member}, and that new connections pass between its peer port
-        and that of {leader-name}, in both directions. If so, read its log: it may be loading a snapshot, or failing TLS.
+        {log-tail} to see why it has not joined. If that shows no reason, check its settings, its address in the member list and its
+        connections to its peers.
       step: Stop no other {term:member} until it has rejoined.
-      action: {inspect: [membership, network]}
-      then: {inspect: log}
+      action: {inspect: log}
+      then: {inspect: [configuration, membership, network]}
   leader-interrupted:
     summary: All {term:followers} keep losing their {term:leader} together, as when its server crashes and recovers by itself.
     explains: [outages-repeated, member-degraded, connections-failing, proposals-failing, client-check-failing, connectivity, leadership, progress]
@@ -786,6 +789,11 @@ remedies:
       connections on its client and peer ports (`ss -ltn`, and the host's firewall).
     action: {inspect: [clients, configuration, network]}
   unknown.unreachable:
+    - if: [detail.listening=true]
+      brief: *not-joined
+      step: [*not-joined, "Keep its data. If you cannot log in to {host}, it is off or rebooting, so check its console."]
+      action: {inspect: log}
+      then: {inspect: [host, network, process]}
     - if: [quorum-lost]
       brief: Bring {member} back with its data. First check that its host is up with `ping -c 3 {host}`.
       step:
@@ -846,8 +854,7 @@ remedies:
     step: The {term:cluster} does not serve yet. If that lasts, run `quorumwatch status {cluster}` to see why each {term:member} fails.
     action: {inspect: status, of: voters}
   unknown.recovering:
-    brief: *unknown-departed-brief
-    step: Wait for the remaining conditions to clear.
+    step: *unknown-departed-brief
     action: {inspect: status, of: voters}
   unknown.restored:
     step: The agent has just restarted and is checking the evidence again. Read this incident again in 10 seconds.

@@ -172,19 +172,18 @@ remedies:
         - *rejoin-age
       action: {start: member}
   member-never-joined:
-    - brief: &member-never-joined-brief Check the join addresses, `bootstrap_expect` and the gossip key of {member}.
+    - brief: &member-never-joined-brief "{log-tail} to see why it has not joined."
       step: &join >-
-        Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}. Joining a server that has a log of its own can lose
-        data, so
+        {log-tail} to see why it has not joined. Joining a server that has a log of its own can lose data, so
         follow `quorumwatch recover {cluster} --lost {member}` if it has ever had a leader elsewhere.
-      action: {inspect: configuration}
+      action: {inspect: log}
       then: {run: join}
-    - check: Check `retry_join`, `bootstrap_expect`, the datacenter and the gossip key of {member}.
-      action: {inspect: configuration}
+    - check: *member-never-joined-brief
+      action: {inspect: log}
   member-booting.first:
     brief: *member-never-joined-brief
     step: *join
-    action: {inspect: configuration}
+    action: {inspect: log}
     then: {run: join}
   unmonitored-member-down:
     check: >-

@@ -189,8 +189,8 @@ causes:
         action: {inspect: status, of: voters}
       - if: [detail.failure=tls]
         unless: [detail.unanswered]
-        step: New TLS connections fail. {certificate}. If the handshake hangs, check its file descriptor limit (LimitNOFILE).
-        action: {inspect: [certificates, connections]}
+        step: New TLS connections fail. {certificate}.
+        action: {inspect: certificates}
       - if: [detail.failure=dns]
         step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
         action: {inspect: agent}
@@ -210,6 +210,21 @@ causes:
         Test large packets from the host of {leader-name} with `ping -c 3 -M do -s 1472 {host}` (the MTU less 28 bytes). If only small ones
         pass, compare the MTU of both hosts and any tunnel between them. Otherwise check for packet loss and full queues (`mtr`, `ss -ti`).
       action: {inspect: network}
+  split-brain:
+    summary: Two sides accept writes independently, so their data diverges.
+    proof: Two leaders with followers report different cluster ids.
+    scope: cluster
+    explains: [voter-unwatched, revision-diverged, connectivity, leadership, history, progress]
+    data-at-risk: true
+    before: watcher-cut-off
+    remedy:
+      brief: Keep clients on one side only. After a recovery, stop the old members. Keep the data of both sides.
+      step: >-
+        {detail.leaders} lead clusters with different ids; `etcdctl member list` on each shows its side. If the agent has the address of an
+        unrelated cluster, correct that. Otherwise keep clients on one side only, and stop the other: after a recovery, the old members.
+        Keep the data of both sides, because each can have writes that the other lacks.
+      action: [{run: divert-clients, of: none}, {stop: none}]
+      then: {run: backup, of: voters}
   cluster-reset:
     summary: One member was restarted as a cluster of its own, as with --force-new-cluster, and the others are gone.
     proof: It restarted, lists itself as the only member, and no other member responds.
@@ -271,16 +286,21 @@ causes:
     explains: [certificate-expiring, member-down, member-booting, connections-failing, connectivity, leadership, progress]
     before: wrong-group
     remedy:
-      brief: Check the dates, host name and issuer of the peer certificate of {member} (--peer-cert-file) before you restart any member.
-      check: >-
-        Check the peer certificate of {member} with `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates
-        -issuer -ext subjectAltName`. It must be current, name that host and come from the authority in --peer-trusted-ca-file; check those
-        of its peers too. If they are valid, check that the peers can reach that port.
-      step: >-
-        Replace the files of --peer-cert-file and --peer-key-file, which etcd reads for every new connection. Do not restart any member
-        until then.
-      action: {inspect: certificates}
-      then: {repair: certificates}
+      - if: [detail.checked_at]
+        brief: Check the dates, host name and issuer of the peer certificate of {member} (--peer-cert-file) before you restart any member.
+        check: &peer-certificate >-
+          Check the peer certificate of {member} with `openssl s_client -connect {detail.peer_address} </dev/null | openssl x509 -noout -dates
+          -issuer -ext subjectAltName`. It must be current, name that host and come from the authority in --peer-trusted-ca-file; check those
+          of its peers too. If they are valid, check that the peers can reach that port.
+        step: >-
+          Replace the files of --peer-cert-file and --peer-key-file, which etcd reads for every new connection. Do not restart any member
+          until then.
+        action: {inspect: certificates}
+        then: {repair: certificates}
+      - brief: &not-joined "{log-tail} to see why it has not joined."
+        check: [*not-joined, *peer-certificate]
+        action: {inspect: log}
+        then: {inspect: certificates}
   client-overload:
     summary: Expensive requests from clients keep a member busy.
     when: [requests-expensive]
@@ -451,3 +471,4 @@ headlines:
   cluster-id-mismatch: "{subjects} {has} failed to join, perhaps because of another cluster id"
   entries-not-arriving: entries {are} not reaching {subjects}
   peer-certificate-invalid: the peer certificate of {subjects} {is} invalid
+  peer-certificate-invalid.earlier: the peer certificate of {subjects} was invalid when last seen at {detail.checked_at}

@@ -120,11 +120,6 @@ causes:
   member-stopped: {explains: [catalog-shift, server-registry-incomplete]}
   member-never-joined:
     explains: [discovery-slow, server-registry-incomplete]
-    remedy:
-      check: Compare the settings of {member} with those of its peers (universe, bootstrap peers, committee secret).
-      step: Then {restart}.
-      action: {inspect: configuration}
-      then: {restart: member}
   network-partition: {explains: [catalog-shift, discovery-slow]}
 
 remedies:

@@ -181,8 +181,9 @@ causes:
       - brief: Pause writes if you can, to avoid a gap in its data, and {restart}.
         step: A degraded node does not recover by itself. Pause writes if you can, to avoid a gap in its data, and {restart}.
         action: [{run: pause-writes, of: none}, {restart: member}]
-      - check: Check that {member} reaches the Primary on the peer port, and {log:degraded|follow stream}.
-        action: {inspect: [network, log]}
+      - check: To see why {member} is degraded, {log:degraded|follow stream}. If there is a Primary, check that it is reachable.
+        action: {inspect: log}
+        then: {inspect: network}
   bootstrap-failed:
     summary: A node could not load its data at startup, and exits.
     proof: Its log.
@@ -232,6 +233,7 @@ causes:
   replica-data-gap:
     summary: A Replica missed the records that were written while it was disconnected.
     when: [replica-data-gap]
+    data-at-risk: true
     before: member-stopped
     remedy:
       brief: Route clients away from {member}, then reload its records with the full procedure. A restart under writes can leave a new gap.

@@ -260,9 +260,6 @@ remedies:
   quorum-margin.first:
     step: *margin
     action: [{inspect: status, of: voters}, {start: absent}]
-  member-never-joined:
-    check: Check that `scope`, `namespace` and the DCS settings of {member} are the same as those of the other nodes.
-    action: {inspect: configuration}
 
 headlines:
   split-brain-risk: the former primary {subjects} {is} unreachable

@@ -163,15 +163,6 @@ remedies:
       action: [{start: member}, {run: unseal}]
     - check: Check whether {member} is running on {host}, and listens at {url}.
       action: {inspect: process}
-  member-not-rejoined:
-    brief: Compare the address of {member} in `vault operator raft list-peers` with its `cluster_addr`, and check that {leader-name} reaches it.
-    check: >-
-      Compare the address of {member} in `vault operator raft list-peers` with its `cluster_addr`: Raft keeps the address that a node joined
-      with, and the node must be reachable there. If they agree, check that {leader-name} can connect to that port, and read the log of
-      {member}: it may be receiving a snapshot.
-    step: Stop no other node until it has rejoined.
-    action: {inspect: [membership, network]}
-    then: {inspect: log}
   unmonitored-member-down:
     check: >-
       Find {detail.id} with `vault operator raft list-peers`, and check whether it runs and why the agent's configuration or discovery does

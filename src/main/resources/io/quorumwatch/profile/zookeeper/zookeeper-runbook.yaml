@@ -105,17 +105,6 @@ remedies:
     step: If it is stopped, resume it with `kill -CONT PID`. If it does not resume, {restart}.
     action: {inspect: [process, memory]}
     then: [{run: resume-process}, {restart: member}]
-  member-not-rejoined:
-    brief: Check that {member} and the other servers reach each other's election and quorum ports, usually 3888 and 2888.
-    check: >-
-      Check that new connections pass between {member} and the other servers on the election port and the quorum port, usually 3888 and
-      2888, and that its `server.N` line has its present address everywhere. If so, read its log: it may be loading a snapshot.
-    step: Stop no other server, because it may not rejoin either.
-    action: {inspect: network}
-    then: {inspect: [configuration, log]}
-  member-never-joined:
-    check: Check that the file myid of {member} matches its `server.N` line, and that those lines are the same on every server.
-    action: {inspect: configuration}
   disk-stalled:
     check: Check the disk of the transaction log of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`).
     step: "Do not restart other servers: {member} confirms no write, so the quorum may need them all."

@@ -24,7 +24,7 @@ class AftermathTest {
         assertThat(first().cause()).isEqualTo("member-frozen");
         committee.answers("m1").bonds(4, "m2", "m3", "m4", "m5").passes(2);
         assertThat(first().recovered()).isTrue();
-        assertThat(first().next()).isEqualTo("Wait for the remaining conditions to clear.");
+        assertThat(first().next()).matches("Run `quorumwatch status .*` to see whether each \\w+ serves.");
     }
 
     @Test

@@ -125,8 +125,10 @@ class EtcdCausesTest {
 
     /** The recording has no certificate data, so it can only point to the log. */
     @Test
-    void memberThatDoesNotComeBackIsCheckedForCertificateErrors() {
-        assertThat(latest("certificate-expiry").firstCause().next()).contains("m1", "certificate");
+    void memberThatDoesNotComeBackHasItsLogRead() {
+        assertThat(latest("certificate-expiry").firstCause().next())
+                .contains("log of m1")
+                .doesNotContain("ping");
     }
 
     @Test

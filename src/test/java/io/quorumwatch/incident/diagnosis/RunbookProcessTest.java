@@ -301,7 +301,7 @@ class RunbookProcessTest {
                 .ranking()
                 .begins(MEMBER_NEVER_JOINED, LIKELY, "m3")
                 .knows(MEMBER_NEVER_JOINED, "has been running outside the committee since 2026-05-01T12:00:01Z")
-                .advises(MEMBER_NEVER_JOINED, "bootstrap peers");
+                .advises(MEMBER_NEVER_JOINED, "log of m3");
     }
 
     @Test

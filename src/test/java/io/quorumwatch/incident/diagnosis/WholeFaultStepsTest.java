@@ -27,7 +27,7 @@ class WholeFaultStepsTest {
         "etcd/overlapping-reboots, 62, 80, member-stopped, off or rebooting, certificate",
         "nomad/descriptors, 60, 90, connections-failing, file descriptor limit, http_max_conns_per_client",
         "zookeeper/descriptors, 55, 120, file-descriptors-exhausted, LimitNOFILE, maxClientCnxns",
-        "vault/new-address, 75, 80, member-not-rejoined, Compare the address of vault-1, fault ended",
+        "vault/new-address, 75, 80, member-not-rejoined, the log of vault-1, fault ended",
         "vault/on-consul, 125, 150, storage-failing, such as Consul, inspect",
         "netsy/peer-port-closed, 70, 125, network-partition, Check the network, restart node",
         "zksync/shared-postgres-down, 230, 600, member-unready, database not_ready, which component"
@@ -88,7 +88,7 @@ class WholeFaultStepsTest {
     }
 
     @Test
-    void aZooKeeperServerThatCannotRejoinPointsToTheElectionPort() {
+    void aZooKeeperServerThatCannotRejoinPointsToItsLog() {
         Case cluster = Case.of("zookeeper", 3)
                 .signal(Signal.HEARS_LEADER, 1, "m1", "m2", "m3")
                 .passes(5)
@@ -102,7 +102,7 @@ class WholeFaultStepsTest {
         cluster.passes(10)
                 .ranking()
                 .begins(Cause.MEMBER_NOT_REJOINED, Likelihood.LIKELY, "m3")
-                .advises(Cause.MEMBER_NOT_REJOINED, "election port");
+                .advises(Cause.MEMBER_NOT_REJOINED, "log of m3");
         cluster.signal(Signal.HEARS_LEADER, 1, "m3").passes(2).ranking().doesNotName(Cause.MEMBER_NOT_REJOINED);
     }
 

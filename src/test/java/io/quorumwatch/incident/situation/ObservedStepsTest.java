@@ -1,0 +1,105 @@
+package io.quorumwatch.incident.situation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.incident.diagnosis.Case;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.incident.summary.MessageComposer;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A message says what was observed, and guesses no subsystem. */
+class ObservedStepsTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "consul", "nomad", "vault", "zookeeper", "patroni", "netsy", "mosaik", "zipnet"})
+    void aMemberThatHasNotJoinedSendsTheReaderToItsLog(String profile) {
+        Runbook runbook = Runbook.of(Case.of(profile, 3).plan().catalogue());
+
+        for (String cause : List.of("member-not-rejoined", "member-never-joined")) {
+            assertThat(runbook.remedies().get(cause))
+                    .isNotEmpty()
+                    .allSatisfy(
+                            remedy -> assertThat(remedy.firstStep().template()).startsWith("{log-tail}"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"etcd", "consul", "nomad", "vault", "zookeeper", "patroni", "netsy", "mosaik", "zipnet", "zksync"
+            })
+    void onlyANameKeepsItsCapitalWithinATitle(String profile) {
+        WatchPlan plan = Case.of(profile, 3).plan();
+
+        assertThat(plan.enabled())
+                .extracting(condition -> Prose.clause(plan.text().summary(condition.key(), "m1")))
+                .noneMatch(clause -> clause.matches("(?!Patroni|Primary|Vault)[A-Z][a-z]* .*"));
+    }
+
+    @Test
+    void membersThatListenAfterARestartAreNotPinged() {
+        Case cluster = Case.etcd(3)
+                .refuses("m1", "m2", "m3")
+                .passes(3)
+                .isSilent("m1", "m2", "m3")
+                .passes(30)
+                .firesFor("m1", "member-down")
+                .fires("watcher-blind");
+
+        assertThat(message(cluster).step()).contains("log of m1").doesNotContain("ping", "network");
+    }
+
+    @Test
+    void aGapInTheDataLeadsAndIsNewsBesideAPage() {
+        Case cluster = Case.of("netsy", 3)
+                .fires("crash-loop", "m3", Severity.PAGE, Map.of())
+                .fires("replica-data-gap", "m3", Severity.WARNING, Map.of());
+
+        assertThat(message(cluster).title()).endsWith("m3 is missing records");
+        assertThat(new IncidentSummary(cluster.ledger.open(), cluster.plan()).dataConditions())
+                .containsExactly("replica-data-gap");
+    }
+
+    @Test
+    void aRestoredIncidentDoesNotCallARespondingMemberStopped() {
+        Case cluster =
+                Case.etcd(3).refuses("m3").bonds(1, "m1", "m2").passes(10).firesFor("m3", "member-down");
+        assertThat(message(cluster).title()).contains("m3 has stopped");
+
+        cluster.answers("m3").bonds(2, "m1", "m2").agentRestarts().passes(2);
+
+        assertThat(message(cluster).title()).doesNotContain("stopped");
+    }
+
+    @Test
+    void aCrashLoopQuotesItsErrorWhileTheMemberResponds() {
+        Case cluster = Case.etcd(3).logsAreRead().firesFor("m3", "crash-loop");
+        cluster.ledger.accept(new LogEvent(
+                "acme",
+                "m3",
+                "member",
+                cluster.now(),
+                cluster.now(),
+                EventKind.CUSTOM,
+                Map.of(),
+                "crc mismatch",
+                LogEvent.FATAL_ERROR));
+
+        assertThat(message(cluster.passes(5)).factText()).contains("crc mismatch");
+    }
+
+    private static Message message(Case cluster) {
+        var unused = cluster.ledger.evaluate(cluster.now());
+        return new MessageComposer(new IncidentSummary(cluster.ledger.open(), cluster.plan())).compose("");
+    }
+}
