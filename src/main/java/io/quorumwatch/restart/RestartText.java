@@ -50,15 +50,8 @@ final class RestartText {
                         + disputedVotes();
             case ALREADY_DOWN -> target.name() + " is not running, so starting it cannot reduce availability.";
             case ALREADY_FAILING ->
-                target.name()
-                        + (state.readiness(target.name(), now).forClients().serves()
-                                ? " only answers reads ("
-                                : " serves no clients (")
-                        + (RestartQuorum.failedToStart(target)
-                                ? "failed to start"
-                                : state.serving(target.name(), now).label())
-                        + "), and " + quorum.remaining() + " of "
-                        + quorum.votes() + (pauses ? " voters stay up without it" : " voters serve without it") + needs;
+                failure() + ", and " + quorum.remaining() + " of " + quorum.votes()
+                        + (pauses ? " voters stay up without it" : " voters serve without it") + needs;
             case TOLERATED ->
                 quorum.remaining() + " of " + quorum.votes() + (pauses ? " voters stay up" : " voters keep serving")
                         + needs;
@@ -133,6 +126,18 @@ final class RestartText {
         return target.name() + " is in the majority that served until " + changed
                 + " restarted, and the agent cannot tell whether that change is intended. If it is, continue without approval. If not, undo it on "
                 + changed + ".";
+    }
+
+    /** A member that is cut off may still answer reads. */
+    private String failure() {
+        Serving serving = state.serving(target.name(), now);
+        if (RestartQuorum.failedToStart(target)) {
+            return target.name() + " serves no clients (failed to start)";
+        }
+        return target.name()
+                + (serving.reason() == Serving.Reason.CUT_OFF
+                        ? render(" is cut off from the {term:leader}")
+                        : " serves no clients (" + serving.label() + ")");
     }
 
     private String notCaughtUp(ObservedMember member) {

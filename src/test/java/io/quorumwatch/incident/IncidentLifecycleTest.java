@@ -103,7 +103,7 @@ class IncidentLifecycleTest {
         Incident opened = stopsM2();
         assertThat(causes(opened)).startsWith("member-stopped");
         committee.isSilent("m2").passes(8);
-        assertThat(news().firstCause().next()).startsWith("m2 is still not responding");
+        assertThat(news().firstCause().next()).startsWith("Read the end of the log of m2");
         assertThat(causes(Objects.requireNonNull(committee.ledger.open()))).startsWith("member-stopped");
         committee.passes(60);
         assertThat(review()).as("what is merely possible").isNull();
@@ -629,17 +629,17 @@ class IncidentLifecycleTest {
     @Test
     void whatIsOverAsksForNothingToBeDoneAboutIt() {
         Incident opened = stopsM2();
-        assertThat(opened.causes().get(0).next()).doesNotContain("Wait for the remaining conditions");
+        assertThat(opened.causes().get(0).next()).doesNotContain("to see whether each member serves");
         committee.answers("m2").passes(1);
 
         Incident healing = news();
 
         assertThat(healing.causes().get(0).cause()).isEqualTo("member-stopped");
-        assertThat(healing.causes().get(0).next()).contains("Wait for the remaining conditions");
+        assertThat(healing.causes().get(0).next()).contains("to see whether each member serves");
         assertThat(healing.causes().get(0).against()).contains("m2: its port no longer refuses connections");
 
         committee.refuses("m2").passes(1);
-        assertThat(news().causes().get(0).next()).doesNotContain("Wait for the remaining conditions");
+        assertThat(news().causes().get(0).next()).doesNotContain("to see whether each member serves");
     }
 
     /** The pages show how many clients there are no more than before; there is something that was found. */

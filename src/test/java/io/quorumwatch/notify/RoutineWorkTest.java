@@ -210,6 +210,48 @@ class RoutineWorkTest {
         assertThat(world.slack.news()).containsExactly("kv warning", "kv resolved");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAProvenCauseEndsTheGrace(boolean proven) {
+        absent("m0", "member-stopped", Service.SERVING);
+        world.advance(30);
+        Incident away = world.open.get("kv");
+        Instant now = world.time.wall();
+        List<String> none = List.of();
+        RankedCause partition = new RankedCause(
+                "network-partition",
+                Likelihood.LIKELY,
+                none,
+                none,
+                none,
+                none,
+                "Check the network.",
+                List.of("partition"),
+                false);
+
+        world.publish(new Incident(
+                "kv",
+                away.id(),
+                IncidentState.CHANGED,
+                now,
+                away.openedAt(),
+                null,
+                Severity.WARNING,
+                List.of(
+                        away.conditions().get(0).calmed(),
+                        new IncidentCondition("partition", null, Severity.WARNING, now, true, null)),
+                List.of(proven ? partition.asProven() : partition),
+                null,
+                new Impact(Service.SERVING, Map.of()),
+                null,
+                facts,
+                null,
+                null));
+        world.advance(60);
+
+        assertThat(world.slack.news()).hasSize(proven ? 1 : 0);
+    }
+
     private void crash(String member) {
         absent(member, "member-stopped", Service.SERVING);
         world.advance(6);

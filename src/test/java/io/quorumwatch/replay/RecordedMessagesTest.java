@@ -159,6 +159,15 @@ class RecordedMessagesTest {
                 .noneMatch(each -> each.cause().equals("sync-behind"));
     }
 
+    @Test
+    void aRecoveryWithNothingLeftToDoIsOneMessage() {
+        assertThat(messagesOf("recordings/patroni/slow-stop"))
+                .noneMatch(message -> message.contains("to see whether each"))
+                .last()
+                .asString()
+                .startsWith("Resolved");
+    }
+
     private List<String> messagesOf(String recording) {
         var unused = play(recording);
         return messages;

@@ -134,6 +134,6 @@ class RestartRecordingsTest {
     @Test
     void aReplicaThatAnswersReadsIsNotSaidToServeNobody() {
         assertThat(Replayed.of("recordings/patroni/replica-wal-removed").advice())
-                .anyMatch(change -> change.advice().message().startsWith("pg-3 only answers reads"));
+                .anyMatch(change -> change.advice().message().startsWith("pg-3 is cut off from the primary"));
     }
 }

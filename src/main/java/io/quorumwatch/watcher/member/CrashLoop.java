@@ -152,6 +152,7 @@ final class CrashLoop implements MemberRule {
 
     @Override
     public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
+        history(reading.member()).expect(view.state().approvals(), reading.member(), reading.answeredAt());
         history(reading.member()).accept(reading, view.plan());
         if (reading.provesProcessGone()) {
             peers(view, reading.member(), reading.role())

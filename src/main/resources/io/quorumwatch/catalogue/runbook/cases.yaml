@@ -32,7 +32,7 @@
 
 # By the detail in its `if` or `unless`.
 "checked_at": the agent has seen the fault in the certificate
-"listening=true": its port is open again after a restart
+"listening": its port is open again after a restart
 "accepting": new connections succeed again
 "all_needed": service needs several stopped members
 "awaits_primary": it waits for the former Primary

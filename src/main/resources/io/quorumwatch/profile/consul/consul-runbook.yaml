@@ -174,17 +174,17 @@ remedies:
   member-never-joined:
     - brief: &member-never-joined-brief "{log-tail} to see why it has not joined."
       step: &join >-
-        {log-tail} to see why it has not joined. Joining a server that has a log of its own can lose data, so
+        {log-tail} to see why it has not joined, and then check its settings. Joining a server that has a log of its own can lose data, so
         follow `quorumwatch recover {cluster} --lost {member}` if it has ever had a leader elsewhere.
       action: {inspect: log}
-      then: {run: join}
+      then: [{inspect: configuration}, {run: join}]
     - check: *member-never-joined-brief
       action: {inspect: log}
   member-booting.first:
     brief: *member-never-joined-brief
     step: *join
     action: {inspect: log}
-    then: {run: join}
+    then: [{inspect: configuration}, {run: join}]
   unmonitored-member-down:
     check: >-
       Find {detail.id} with `consul operator raft list-peers`, and check whether it runs and why the agent's configuration or discovery does

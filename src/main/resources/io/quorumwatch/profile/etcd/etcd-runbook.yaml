@@ -189,8 +189,10 @@ causes:
         action: {inspect: status, of: voters}
       - if: [detail.failure=tls]
         unless: [detail.unanswered]
-        step: New TLS connections fail. {certificate}.
+        brief: &tls-fails New TLS connections fail. {certificate}.
+        step: [*tls-fails, "If it is valid, check the file descriptor limit (LimitNOFILE)."]
         action: {inspect: certificates}
+        then: {inspect: connections}
       - if: [detail.failure=dns]
         step: The agent cannot resolve {host} for new connections. Check DNS on the agent's host with `getent hosts {host}`.
         action: {inspect: agent}

@@ -98,6 +98,22 @@ class ObservedStepsTest {
         assertThat(message(cluster.passes(5)).factText()).contains("crc mismatch");
     }
 
+    @Test
+    void aClusterWhoseMajorityHasStoppedIsNotSaidToServe() {
+        Case cluster =
+                Case.etcd(3).refuses("m3").bonds(1, "m1", "m2").passes(10).firesFor("m3", "member-down");
+        assertThat(message(cluster).title()).contains("is serving");
+
+        assertThat(message(cluster.refuses("m2").passes(1)).title()).doesNotContain("is serving");
+    }
+
+    @Test
+    void aFaultThatCostTheLeadershipSaysSo() {
+        Case cluster = Case.etcd(3).leads("m2").passes(5).fires("crash-loop", "m1", Severity.WARNING, Map.of());
+
+        assertThat(message(cluster).facts()).contains("m2 has taken over as the leader.");
+    }
+
     private static Message message(Case cluster) {
         var unused = cluster.ledger.evaluate(cluster.now());
         return new MessageComposer(new IncidentSummary(cluster.ledger.open(), cluster.plan())).compose("");
