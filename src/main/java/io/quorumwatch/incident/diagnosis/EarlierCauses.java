@@ -188,12 +188,10 @@ public final class EarlierCauses {
     private static Candidate recalled(SeenFault fault, Proposal proposal) {
         Candidate cause = fault.cause();
         Hypothesis hypothesis = proposal.hypothesis(cause.id());
-        Evidence evidence =
-                hypothesis == null ? cause.evidence() : cause.evidence().plus(Evidence.lacking(hypothesis));
-        if (cause.isProven()) {
-            // What is seen after a proven fault is no evidence against it.
-            evidence = Evidence.observed(evidence.supporting());
-        }
+        // The last evidence of a proven fault can be from its repair, as when peers link to a member before it
+        // responds.
+        Evidence known = cause.isProven() ? Evidence.observed(cause.evidence().supporting()) : cause.evidence();
+        Evidence evidence = hypothesis == null ? known : known.plus(Evidence.lacking(hypothesis));
         Candidate recalled = cause.in(
                 fault.ended() ? Phase.ENDED : Phase.UNCONFIRMED, evidence.inThePast(), fault.leftBehind(proposal));
         Candidate repair = proposal.candidate(

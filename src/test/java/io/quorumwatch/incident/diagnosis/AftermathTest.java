@@ -33,9 +33,7 @@ class AftermathTest {
         committee.passes(3).fires("history-rewritten");
 
         assertThat(first().cause()).isEqualTo("member-frozen");
-        assertThat(first().next())
-                .doesNotContain("Wait for the remaining conditions")
-                .contains("Save the logs of all servers");
+        assertThat(first().next()).doesNotContain("to see whether each").contains("Save the logs of all servers");
     }
 
     @Test
@@ -58,9 +56,7 @@ class AftermathTest {
         committee.bonds(2, "m1", "m2").bonds(2, "m3", "m4", "m5").passes(5);
 
         assertThat(first().cause()).isEqualTo("network-partition");
-        assertThat(first().next())
-                .doesNotContain("Wait for the remaining conditions")
-                .contains("m1->m2");
+        assertThat(first().next()).doesNotContain("to see whether each").contains("m1->m2");
     }
 
     @Test

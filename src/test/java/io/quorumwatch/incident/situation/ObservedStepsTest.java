@@ -109,9 +109,16 @@ class ObservedStepsTest {
 
     @Test
     void aFaultThatCostTheLeadershipSaysSo() {
-        Case cluster = Case.etcd(3).leads("m2").passes(5).fires("crash-loop", "m1", Severity.WARNING, Map.of());
+        Case cluster = Case.etcd(3)
+                .leads("m1")
+                .passes(20)
+                .leads("m2")
+                .passes(20)
+                .fires("crash-loop", "m1", Severity.WARNING, Map.of());
 
-        assertThat(message(cluster).facts()).contains("m2 has taken over as the leader.");
+        assertThat(message(cluster).facts())
+                .as("%s", cluster.ledger.open())
+                .contains("m2 has taken over as the leader.");
     }
 
     private static Message message(Case cluster) {
