@@ -18,7 +18,8 @@ final class ReportStore {
     ReportStore(StateDirectory directory, BackupReports reports, Supplier<Instant> clock) {
         this.reports = reports;
         this.clock = clock;
-        file = directory.file("backups/reports.json", this::merge);
+        // The reports are merged as they are parsed.
+        file = directory.file("backups/reports.json", this::merge, changed -> {});
     }
 
     /** Saves the reports, after it has added the stored ones on first use. A failed write is retried. */

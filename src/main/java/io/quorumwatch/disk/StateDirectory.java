@@ -52,10 +52,10 @@ public final class StateDirectory implements AutoCloseable {
     }
 
     /** Returns the file with this name, which is resolved against the directory. A store keeps the result, and no two stores share a name. */
-    public <T> StateFile<T> file(String name, StateFile.Parser<T> parser) {
+    public <T> StateFile<T> file(String name, StateFile.Parser<T> parser, StateFile.Merge<T> merge) {
         Path file = path.resolve(name);
         folders.add(folderOf(file));
-        return new StateFile<>(this, file, parser);
+        return new StateFile<>(this, file, parser, merge);
     }
 
     /**

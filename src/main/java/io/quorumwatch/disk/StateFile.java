@@ -5,6 +5,7 @@ import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,7 @@ public final class StateFile<T> {
 
     public static final int MAX_BYTES = 128 << 20;
 
-    /** Reads the file's format. It runs again before the first write, unless the directory was already locked. */
+    /** Reads the file's format. */
     @FunctionalInterface
     public interface Parser<T> {
 
@@ -29,6 +30,15 @@ public final class StateFile<T> {
          *     mean that it is damaged
          */
         T parse(byte[] content) throws IOException;
+    }
+
+    /**
+     * Takes in content that the store has not read yet, just before the first write replaces it. That happens if the file was unreadable at the
+     * start, or another agent was still writing it. The {@link Content} is encoded afterwards, and must include what is to be kept.
+     */
+    @FunctionalInterface
+    public interface Merge<T> {
+        void accept(T stored) throws IOException;
     }
 
     /** Encodes the store's present state. */
@@ -42,16 +52,21 @@ public final class StateFile<T> {
     private final StateDirectory directory;
     private final Path path;
     private final Parser<T> parser;
+    private final Merge<T> merge;
+
+    /** What the store has read without the lock. It needs no merge if it is still the same. */
+    private byte @Nullable [] readUnlocked;
 
     /** Whether the content has been read under the lock, or is kept as damaged. */
     private boolean replaceable;
 
     private @Nullable Content unsaved;
 
-    StateFile(StateDirectory directory, Path path, Parser<T> parser) {
+    StateFile(StateDirectory directory, Path path, Parser<T> parser, Merge<T> merge) {
         this.directory = directory;
         this.path = path;
         this.parser = parser;
+        this.merge = merge;
     }
 
     public Path path() {
@@ -66,21 +81,36 @@ public final class StateFile<T> {
     public synchronized Optional<T> read() throws IOException {
         replaceable = false;
         boolean locked = directory.isOwned();
-        Optional<T> content = parse();
+        byte[] bytes = load();
+        Optional<T> content = parse(bytes);
+        readUnlocked = locked ? null : bytes;
         replaceable = locked;
         return content;
     }
 
-    private Optional<T> parse() throws IOException {
+    private void mergeUnread() throws IOException {
+        byte[] bytes = load();
+        Optional<T> unread = Arrays.equals(bytes, readUnlocked) ? Optional.empty() : parse(bytes);
+        if (unread.isPresent()) {
+            merge.accept(unread.get());
+        }
+        readUnlocked = null;
+        replaceable = true;
+    }
+
+    private byte @Nullable [] load() throws IOException {
         if (Files.notExists(path) || Files.isRegularFile(directory.path())) {
-            return Optional.empty();
+            return null;
         }
         if (Files.size(path) > MAX_BYTES) {
             throw new IOException(path + " is larger than " + MAX_BYTES + " bytes");
         }
-        byte[] content = Files.readAllBytes(path);
+        return Files.readAllBytes(path);
+    }
+
+    private Optional<T> parse(byte @Nullable [] content) throws IOException {
         try {
-            return Optional.ofNullable(parser.parse(content));
+            return content == null ? Optional.empty() : Optional.ofNullable(parser.parse(content));
         } catch (JacksonException | CharConversionException | IllegalArgumentException damaged) {
             markDamaged();
             return Optional.empty();
@@ -97,13 +127,16 @@ public final class StateFile<T> {
     public synchronized void write(Content content) throws IOException {
         directory.lock();
         if (!replaceable) {
-            var unused = read();
+            mergeUnread();
         }
         directory.prepareToChange(path);
         byte[] encoded = content.encode();
         if (encoded == null) {
             Files.deleteIfExists(path);
             return;
+        }
+        if (encoded.length > MAX_BYTES) {
+            throw new IOException(path + " would be larger than " + MAX_BYTES + " bytes, and could not be read again");
         }
         Path folder = Files.createDirectories(StateDirectory.folderOf(path).toAbsolutePath());
         DurableFiles.replace(path, encoded);

@@ -80,4 +80,15 @@ record ClusterRecord(
         }
         return new ClusterRecord(addresses, kept, members);
     }
+
+    /** Without the periods and events that were over by this time. */
+    ClusterRecord after(long millis) {
+        return new ClusterRecord(
+                addresses,
+                observations.stream()
+                        .filter(each -> each.end() > millis)
+                        .map(each -> each.after(millis))
+                        .toList(),
+                members);
+    }
 }

@@ -29,6 +29,7 @@ public final class ClusterRecords {
 
     private Set<String> configured = Set.of();
     private long revision;
+    private boolean restoredSinceConfigured;
 
     /** How far another agent has read the changes of one process. */
     public record Cursor(String instance, long revision) {
@@ -77,6 +78,18 @@ public final class ClusterRecords {
         }
     }
 
+    private void rememberIfNewer(String cluster, @Nullable LastKnownMembers stored) {
+        LastKnownMembers known = members(cluster);
+        if (known == null || (stored != null && stored.at().isAfter(known.at()))) {
+            remember(cluster, stored);
+        }
+    }
+
+    /** Whether records were restored since the last {@link #configure}, and may still be under a cluster's earlier name. */
+    public synchronized boolean awaitsConfiguration() {
+        return restoredSinceConfigured;
+    }
+
     /** Increases with every change that is worth saving and sharing. */
     synchronized long revision() {
         return revision;
@@ -101,11 +114,12 @@ public final class ClusterRecords {
             ClusterRecord renamed = earlier.equals(present) ? null : records.remove(earlier);
             if (renamed != null) {
                 renamed.observations().forEach(each -> add(present, each));
-                remember(present, renamed.members());
+                rememberIfNewer(present, renamed.members());
             }
         });
         addresses.forEach(this::identify);
         configured = Set.copyOf(addresses.keySet());
+        restoredSinceConfigured = false;
     }
 
     private void identify(String cluster, Set<String> addresses) {
@@ -149,15 +163,32 @@ public final class ClusterRecords {
                         .collect(Collectors.toSet()));
     }
 
+    /** Drops at least this share of the periods of all clusters, the oldest first. Returns false if there are none. */
+    synchronized boolean dropOldest(double share) {
+        long[] ends = records.values().stream()
+                .flatMap(known -> known.observations().stream())
+                .flatMap(each -> each.spans().stream())
+                .mapToLong(Span::until)
+                .sorted()
+                .toArray();
+        if (ends.length == 0) {
+            return false;
+        }
+        long cutoff = ends[(int) (share * (ends.length - 1))];
+        records.replaceAll((cluster, known) -> known.after(cutoff));
+        return true;
+    }
+
     synchronized Map<String, ClusterRecord> snapshot() {
         return new TreeMap<>(records);
     }
 
     /** Adds what was stored to what has been seen since. */
     synchronized void restore(Map<String, ClusterRecord> stored) {
+        restoredSinceConfigured = true;
         stored.forEach((cluster, restored) -> {
             restored.observations().forEach(each -> add(cluster, each));
-            remember(cluster, restored.members());
+            rememberIfNewer(cluster, restored.members());
             if (!configured.contains(cluster)) {
                 identify(cluster, restored.addresses());
             }

@@ -50,4 +50,14 @@ record Observation(String id, long revision, List<Span> spans, List<MemberEvent>
                         .map(event -> new MemberEvent(event.kind(), event.at().plusMillis(millis), event.member()))
                         .toList());
     }
+
+    Observation after(long millis) {
+        return new Observation(
+                id,
+                revision,
+                spans.stream().filter(span -> span.until() > millis).toList(),
+                events.stream()
+                        .filter(event -> event.at().toEpochMilli() > millis)
+                        .toList());
+    }
 }

@@ -16,18 +16,27 @@ public final class RecordFile {
     /** Each this many bytes postpone the next save by one sample, which limits the writes of an agent with thousands of clusters. */
     private static final int BYTES_PER_SAMPLE = 500_000;
 
+    /** A history that has outgrown the file is cut to this share of the limit, so that the next saves fit too. */
+    private static final double SHARE_AFTER_CUT = 0.9;
+
     private record Content(int formatVersion, Map<String, ClusterRecord> records) {}
 
     private final StateDirectory directory;
     private final ClusterRecords records;
+    private final int maxBytes;
     private final StateFile<Map<String, ClusterRecord>> file;
     private final AtomicInteger postponed = new AtomicInteger();
     private volatile long savedRevision = -1;
 
     public RecordFile(StateDirectory directory, ClusterRecords records) {
+        this(directory, records, StateFile.MAX_BYTES);
+    }
+
+    RecordFile(StateDirectory directory, ClusterRecords records, int maxBytes) {
+        this.maxBytes = maxBytes;
         this.directory = directory;
         this.records = records;
-        file = directory.file("history/status.json", this::merge);
+        file = directory.file("history/status.json", this::parse, records::restore);
     }
 
     /**
@@ -37,17 +46,15 @@ public final class RecordFile {
      */
     public void restore() throws IOException {
         directory.requireNoOtherAgent();
-        var unused = file.read();
+        file.read().ifPresent(records::restore);
     }
 
-    private Map<String, ClusterRecord> merge(byte[] content) throws IOException {
+    private Map<String, ClusterRecord> parse(byte[] content) throws IOException {
         JsonNode json = RecordCodec.MAPPER.readTree(content);
         FormatVersion.require(json, VERSION, file.path());
-        Map<String, ClusterRecord> stored = json.path(FormatVersion.FIELD).asInt(1) == 1
+        return json.path(FormatVersion.FIELD).asInt(1) == 1
                 ? FirstFormat.read(json)
                 : RecordCodec.MAPPER.treeToValue(json, Content.class).records();
-        records.restore(stored);
-        return stored;
     }
 
     /** Replaces the file. A failed write is retried. */
@@ -57,7 +64,10 @@ public final class RecordFile {
     }
 
     private byte[] encode() throws IOException {
-        byte[] content = RecordCodec.MAPPER.writeValueAsBytes(new Content(VERSION, records.snapshot()));
+        byte[] content;
+        do {
+            content = RecordCodec.MAPPER.writeValueAsBytes(new Content(VERSION, records.snapshot()));
+        } while (content.length > maxBytes && records.dropOldest(1 - SHARE_AFTER_CUT * maxBytes / content.length));
         postponed.set(content.length / BYTES_PER_SAMPLE);
         return content;
     }

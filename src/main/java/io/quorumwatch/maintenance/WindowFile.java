@@ -16,7 +16,8 @@ final class WindowFile {
 
     WindowFile(StateDirectory directory, String name) {
         this.directory = directory;
-        file = directory.file(name + ".jsonl", this::parse);
+        // Every write first reads and merges the file under the lock, so nothing is ever read late.
+        file = directory.file(name + ".jsonl", this::parse, unread -> {});
     }
 
     Path path() {

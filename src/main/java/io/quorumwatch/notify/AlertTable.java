@@ -158,7 +158,12 @@ final class AlertTable {
         if (channel.outage() && !next.resolved()) {
             next = next.withOutageStart(outageStart(rules, delivery));
             if (delivery != null && !integration.expiresAlerts()) {
-                resolveEarlierOutage(delivery, next);
+                boolean lostItsIncident = delivery.restored
+                        && receipts.gate().isAlone()
+                        && !delivery.alert.content().id().equals(incident.id());
+                delivery.restored = false;
+                resolveEarlierOutage(delivery, next, lostItsIncident);
+                next = lostItsIncident ? next.revised(incident.at()) : next;
             }
         }
         if (delivery == null) {
@@ -205,10 +210,15 @@ final class AlertTable {
         return start;
     }
 
-    /** Until the alert that this one replaces is resolved, its acknowledgement covers every later trigger with its key. */
-    private void resolveEarlierOutage(Delivery delivery, Alert next) {
+    /**
+     * Until the alert that this one replaces is resolved, its acknowledgement covers every later trigger with its key.
+     *
+     * @param lostItsIncident whether only the alert was restored, so that it may be about an outage that has ended
+     */
+    private void resolveEarlierOutage(Delivery delivery, Alert next, boolean lostItsIncident) {
         Alert before = delivery.alert;
-        if ((delivery.opened && before.resolved()) || !Objects.equals(before.outageStart(), next.outageStart())) {
+        if ((delivery.opened && (before.resolved() || lostItsIncident))
+                || !Objects.equals(before.outageStart(), next.outageStart())) {
             Alert resolved = before.resolved()
                     ? before
                     : before.resolve(

@@ -31,6 +31,9 @@ final class Delivery {
     /** Whether it is new in this run, and this agent has neither tried to send it nor been kept from that by a failure. */
     boolean untried;
 
+    /** Whether it comes from the store, and no incident of this run has confirmed it yet. */
+    boolean restored;
+
     long revisedNanos;
 
     /** Whether a firing message may have arrived although the receiver did not confirm it. */
@@ -93,6 +96,7 @@ final class Delivery {
         delivery.untried = stored.alert().revision() == 0 && !stored.opened();
         delivery.destination = stored.destination();
         delivery.retired = stored.retired();
+        delivery.restored = true;
         return delivery;
     }
 

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.notify.DeliveryStore.Content;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
@@ -38,6 +39,7 @@ final class DeliveryLog implements DeliveryStore {
     private @Nullable String error;
     private boolean stalled;
     private boolean closed;
+    private Consumer<List<StoredAlert>> onReadLate = alerts -> {};
 
     /** Creates the log. The listener gets the error when writes begin to fail, and null when they work again. */
     DeliveryLog(DeliveryFile file, Vertx vertx, Timers timers, AgentClock clock, Consumer<@Nullable String> listener) {
@@ -48,8 +50,9 @@ final class DeliveryLog implements DeliveryStore {
         timeout = new Alarm(timers, clock, this::stall);
     }
 
-    /** Returns what an earlier run has left; empty if there is no file or it cannot be read. */
-    Future<Optional<Content>> open() {
+    /** Returns what an earlier run has left; empty if there is no file or it cannot be read yet. Its alerts then go to {@code late}. */
+    Future<Optional<Content>> open(Consumer<List<StoredAlert>> late) {
+        onReadLate = late;
         return vertx.executeBlocking(file::open, false).otherwise(failure -> {
             report(DiskTrouble.of(failure));
             next.setIn(RETRY);
@@ -65,6 +68,11 @@ final class DeliveryLog implements DeliveryStore {
     @Override
     public void remove(List<String> key) {
         change(key, Optional.empty());
+    }
+
+    @Override
+    public boolean tracks(String key) {
+        return file.tracks(key);
     }
 
     private void change(List<String> key, Optional<StoredAlert> alert) {
@@ -106,7 +114,7 @@ final class DeliveryLog implements DeliveryStore {
         return vertx.executeBlocking(
                         () -> {
                             file.write(taken);
-                            return null;
+                            return file.takeReadLate();
                         },
                         false)
                 .transform(written -> {
@@ -114,6 +122,9 @@ final class DeliveryLog implements DeliveryStore {
                     stalled = false;
                     report(written.failed() ? DiskTrouble.of(written.cause()) : null);
                     release(written.failed());
+                    if (!closed && written.succeeded() && !written.result().isEmpty()) {
+                        onReadLate.accept(written.result());
+                    }
                     if (!closed && (written.failed() || !changes.isEmpty())) {
                         next.setIn(written.failed() ? RETRY : Duration.ZERO);
                     }

@@ -16,6 +16,11 @@ interface DeliveryStore {
         public void remove(List<String> key) {}
 
         @Override
+        public boolean tracks(String key) {
+            return false;
+        }
+
+        @Override
         public Future<Void> sync() {
             return Future.succeededFuture();
         }
@@ -31,6 +36,12 @@ interface DeliveryStore {
     void put(StoredAlert alert);
 
     void remove(List<String> key);
+
+    /**
+     * Whether an earlier run has opened an alert under this {@linkplain StoredAlert#remoteKey key}, and everything since is on record. Any other
+     * key may be open at its receiver, because an empty state directory looks like a first start.
+     */
+    boolean tracks(String key);
 
     /** Completes when all changes are durable, or when that has failed or takes too long: a broken disk must not stop a page. */
     Future<Void> sync();

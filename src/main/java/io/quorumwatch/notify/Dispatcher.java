@@ -120,8 +120,18 @@ final class Dispatcher {
             unconfirmed.put(agent.alias(), ClusterConfig.AGENT);
         }
         boolean expired = journal.until().isBefore(now().minus(AlertmanagerIntegration.EXPIRY));
-        receivers.restore(stored.alerts(), incomplete || expired ? afterReevaluation() : 0);
-        for (StoredAlert each : stored.alerts()) {
+        restoreAlerts(stored.alerts(), incomplete || expired ? afterReevaluation() : 0);
+    }
+
+    /** Takes over the alerts of an agent that still had the state directory when this one started. They resolve once their cluster serves. */
+    void restoreLate(Collection<StoredAlert> alerts) {
+        restoreAlerts(alerts, afterReevaluation());
+        open.all().forEach(change -> apply(change, 0));
+    }
+
+    private void restoreAlerts(Collection<StoredAlert> alerts, long heldUntilNanos) {
+        receivers.restore(alerts, heldUntilNanos);
+        for (StoredAlert each : alerts) {
             Alert alert = each.alert();
             if (!alert.resolved()) {
                 open.restore(alert.content().id(), alert.alias());

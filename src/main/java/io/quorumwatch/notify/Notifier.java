@@ -143,7 +143,7 @@ public final class Notifier extends VerticleBase {
                 context,
                 () -> log == null
                         ? Future.succeededFuture()
-                        : log.open()
+                        : log.open(dispatcher()::restoreLate)
                                 .onSuccess(stored -> dispatcher().restore(stored.orElse(null), journal))
                                 .mapEmpty());
     }

@@ -66,6 +66,7 @@ final class Outbox {
     private final Integration integration;
     private final Receipts receipts;
     private final AlertTable table;
+    private final KeyResets resets;
     private final DeliveryContext shared;
 
     /** Once the receiver has failed {@link #ATTEMPTS_PER_TURN} times in a row, its backoff is long and a turn has one attempt. */
@@ -84,6 +85,7 @@ final class Outbox {
         integration = receiver.integration();
         receipts = new Receipts(receiver, shared.gate());
         table = new AlertTable(receiver, receipts, shared.store(), shared::nanos);
+        resets = new KeyResets(receiver, receipts, shared);
     }
 
     AlertTable table() {
@@ -112,7 +114,12 @@ final class Outbox {
             return render(List.of(overtaking), now);
         }
         Delivery first = byUrgency.filter(this::passesAllStages).findFirst().orElse(null);
-        return first == null ? null : render(List.of(afterEarlierResolution(first)), now);
+        if (first == null) {
+            return null;
+        }
+        Delivery next = afterEarlierResolution(first);
+        Notification reset = resets.before(next, now);
+        return reset != null ? reset : render(List.of(next), now);
     }
 
     private boolean passesAllStages(Delivery delivery) {
@@ -293,6 +300,9 @@ final class Outbox {
     }
 
     void delivered(Notification notification) {
+        if (notification.alerts().isEmpty()) {
+            resets.delivered();
+        }
         failuresInARow = 0;
         overtaking = null;
         // The receiver works, so messages that had lost their turn get one more attempt in their proper place.
@@ -352,6 +362,9 @@ final class Outbox {
 
     /** Records a failure. Returns whether a message that has waited for this one goes next, without a backoff. */
     boolean failed(Notification notification, Scope scope, String reason) {
+        if (notification.alerts().isEmpty()) {
+            resets.failed(scope);
+        }
         if (scope == Scope.REJECTED) {
             rejected(notification, reason);
         } else {

@@ -50,6 +50,11 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
         return latest.state().equals(RESOLVED) ? null : latest;
     }
 
+    /** Whether any agent of the fleet has opened or resolved this alert's channel. */
+    boolean exist(Alert alert) {
+        return latest(alert.cluster(), alert.channel()).at().isAfter(Instant.MIN);
+    }
+
     /** Whether the receiver has got something else since this agent's record, as when the agent was away for some changes. */
     boolean contradict(Alert recorded, Incident current) {
         Channel channel = recorded.channel();

@@ -100,7 +100,9 @@ final class Receivers {
                 orphans.remove(each);
                 Delivery delivery = Delivery.of(each);
                 delivery.heldUntilNanos = heldUntilNanos;
-                Objects.requireNonNull(senders.get(receiver)).table().save(delivery);
+                AlertTable table = Objects.requireNonNull(senders.get(receiver)).table();
+                // An alert of this run is newer than one that was read late.
+                table.save(Objects.requireNonNullElse(table.get(each.alert().alias(), each.channel()), delivery));
             }
         });
         orphans.stream()

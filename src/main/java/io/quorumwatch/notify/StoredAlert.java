@@ -21,4 +21,9 @@ record StoredAlert(
     List<String> key() {
         return List.of(receiver, source, alert.alias(), channel);
     }
+
+    /** Identifies the alert as its receiver does. */
+    String remoteKey() {
+        return source + " " + AlertText.dedupKey(alert);
+    }
 }

@@ -69,14 +69,17 @@ final class ClusterSamples {
     }
 
     private void configure(Map<String, WatchPlan> plans) {
-        if (plans.equals(configured)) {
+        if (plans.equals(configured) && !records.awaitsConfiguration()) {
             return;
         }
+        boolean restored = plans.equals(configured);
         configured = plans;
         Map<String, Set<String>> addresses = new HashMap<>();
         plans.forEach((name, plan) -> addresses.put(
                 name, ClusterMemory.of(plan, Instant.MIN, null, List.of()).addresses()));
         List<ClusterMemory> earlier = records.addresses().entrySet().stream()
+                // After a late restore, a renamed cluster already has a short record under its new name.
+                .filter(each -> !(restored && plans.containsKey(each.getKey())))
                 .map(each -> new ClusterMemory(each.getKey(), each.getValue(), Instant.MIN, null, List.of()))
                 .toList();
         records.configure(addresses, Successors.of(earlier, plans.values()));

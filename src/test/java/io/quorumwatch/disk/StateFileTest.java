@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,15 +17,20 @@ class StateFileTest {
     @TempDir
     private Path path;
 
+    private final List<Integer> merged = new ArrayList<>();
+
     /** Holds a number; a negative one stands for a newer format. */
-    private static StateFile<Integer> file(StateDirectory directory) {
-        return directory.file("n", content -> {
-            int number = Integer.parseInt(new String(content, StandardCharsets.UTF_8));
-            if (number < 0) {
-                throw new IOException("newer format");
-            }
-            return number;
-        });
+    private StateFile<Integer> file(StateDirectory directory) {
+        return directory.file(
+                "n",
+                content -> {
+                    int number = Integer.parseInt(new String(content, StandardCharsets.UTF_8));
+                    if (number < 0) {
+                        throw new IOException("newer format");
+                    }
+                    return number;
+                },
+                merged::add);
     }
 
     private static StateFile.Content number(int number) {
@@ -99,5 +106,21 @@ class StateFileTest {
 
         assertThatIOException().isThrownBy(() -> file(directory).write(number(1)));
         assertThat(path).isEmptyDirectory();
+    }
+
+    @Test
+    void whatAnotherAgentWroteSinceTheReadIsMergedOnceBeforeTheFirstWrite() throws IOException {
+        Files.writeString(path.resolve("n"), "1");
+        try (StateDirectory directory = new StateDirectory(path)) {
+            StateFile<Integer> file = file(directory);
+            assertThat(file.read()).contains(1);
+            Files.writeString(file.path(), "7");
+
+            file.write(() -> number(merged.get(0) + 1).encode());
+            assertThat(file.path()).hasContent("8");
+            file.write(number(9));
+
+            assertThat(merged).containsExactly(7);
+        }
     }
 }

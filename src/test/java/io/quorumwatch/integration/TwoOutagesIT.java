@@ -81,9 +81,13 @@ class TwoOutagesIT {
             assertThat(bodies("/slack"))
                     .filteredOn(body -> body.getString("text").startsWith("Firing"))
                     .hasSize(1);
-            assertThat(bodies("/v2/enqueue"))
-                    .extracting(body -> body.getString("event_action"))
-                    .containsOnlyOnce("resolve");
+            List<String> events = bodies("/v2/enqueue").stream()
+                    .map(body -> body.getString("event_action"))
+                    .toList();
+            assertThat(events)
+                    .as("a new state directory has no record of the key")
+                    .startsWith("resolve", "trigger");
+            assertThat(events.subList(1, events.size())).containsOnlyOnce("resolve");
         }
     }
 

@@ -8,6 +8,7 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.notify.DeliveryStore.Content;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,5 +150,34 @@ class DeliveryFileTest {
         assertThatIOException().isThrownBy(file::open).withMessageContaining("format version 2");
         assertThatIOException().isThrownBy(() -> put(file, alert("kv", 1)));
         assertThat(path()).hasContent("{\"format_version\":2}");
+    }
+
+    @Test
+    void aLateTakeoverKeepsTheOtherAgentsAlerts() throws IOException {
+        try (StateDirectory second = new StateDirectory(directory)) {
+            DeliveryFile late = new DeliveryFile(second);
+            try (StateDirectory first = new StateDirectory(directory)) {
+                put(new DeliveryFile(first), alert("kv", 1));
+                assertThatIOException().isThrownBy(late::open);
+            }
+
+            put(late, alert("lab", 1));
+
+            assertThat(late.takeReadLate()).containsExactly(alert("kv", 1));
+        }
+        assertThat(reopen().alerts()).containsExactlyInAnyOrder(alert("kv", 1), alert("lab", 1));
+    }
+
+    @Test
+    void aKeyStaysTrackedAfterItsAlertUntilAWriteIsLost() throws IOException {
+        String key = alert("kv", 1).remoteKey();
+        assertThat(opened().tracks(key)).isFalse();
+        put(opened(), alert("kv", 1));
+        opened().write(Map.of(alert("kv", 1).key(), Optional.empty()));
+        assertThat(opened().tracks(key)).isTrue();
+
+        Files.delete(directory.resolve(DeliveryFile.MARKER));
+
+        assertThat(opened().tracks(key)).isFalse();
     }
 }

@@ -17,11 +17,13 @@ import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,9 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     private final Map<List<String>, StoredAlert> disk = new LinkedHashMap<>();
     private final Map<List<String>, Optional<StoredAlert>> unwritten = new LinkedHashMap<>();
     private final Map<List<String>, Instant> ownReceipts = new HashMap<>();
+    /** Null until it loses its state: it starts as an agent that has paged for every cluster before. */
+    private Set<String> tracked;
+
     private boolean incomplete;
     private int run;
     private Instant startedAt = Instant.MIN;
@@ -97,6 +102,19 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
 
     void wipe() {
         disk.clear();
+    }
+
+    /** Empties the state directory, and returns the alerts that it had. */
+    List<StoredAlert> loseState() {
+        List<StoredAlert> lost = List.copyOf(disk.values());
+        disk.clear();
+        tracked = new HashSet<>();
+        return lost;
+    }
+
+    @Override
+    public boolean tracks(String key) {
+        return tracked == null || tracked.contains(key);
     }
 
     private void tick() {
@@ -173,6 +191,9 @@ final class SimulatedAgent implements Transport, DeliveryStore, DeliveryGate, Ag
     private void flush() {
         incomplete = diskFull && !unwritten.isEmpty();
         if (!diskFull) {
+            if (tracked != null) {
+                disk.values().stream().filter(StoredAlert::opened).forEach(each -> tracked.add(each.remoteKey()));
+            }
             unwritten.forEach((key, alert) -> disk.compute(key, (same, before) -> alert.orElse(null)));
             unwritten.clear();
         }

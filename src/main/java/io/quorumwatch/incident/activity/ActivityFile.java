@@ -18,7 +18,7 @@ public final class ActivityFile {
     public ActivityFile(StateDirectory directory, IncidentActivity activity) {
         this.directory = directory;
         this.activity = activity;
-        file = directory.file(NAME, this::restore);
+        file = directory.file(NAME, this::parse, activity::merge);
     }
 
     /** Saves any change, after it has added the stored content on first use. A failed write is retried. */
@@ -26,7 +26,7 @@ public final class ActivityFile {
         if (!restored) {
             try {
                 directory.requireNoOtherAgent();
-                var unused = file.read();
+                file.read().ifPresent(activity::merge);
                 restored = true;
             } catch (IOException unreadable) {
                 // The save reads again, and reports the failure.
@@ -39,9 +39,7 @@ public final class ActivityFile {
         }
     }
 
-    private ActivitySnapshot restore(byte[] content) throws IOException {
-        ActivitySnapshot stored = ActivitySnapshot.decode(content, file.path());
-        activity.merge(stored);
-        return stored;
+    private ActivitySnapshot parse(byte[] content) throws IOException {
+        return ActivitySnapshot.decode(content, file.path());
     }
 }

@@ -19,6 +19,8 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -42,6 +44,7 @@ final class RosterStore {
     private final @Nullable StateDirectory directory;
     private final Map<String, StateFile<Roster.State>> files = new ConcurrentHashMap<>();
     private final Map<String, Roster.State> states = new ConcurrentHashMap<>();
+    private final Map<String, Roster.State> readLate = new ConcurrentHashMap<>();
 
     RosterStore(@Nullable StateDirectory directory) {
         this.directory = directory;
@@ -109,15 +112,37 @@ final class RosterStore {
     boolean save(String key, Roster.State state) {
         boolean changed = !state.equals(states.put(key, state));
         if (changed && directory != null) {
-            file(directory, key).saveEventually(() -> toJson(state));
+            file(directory, key).saveEventually(() -> toJson(withReadLate(key, state)));
         }
         return changed;
+    }
+
+    /** Until the cluster lists its members again, those of a file that was read late may be the only record of a lost voter. */
+    private Roster.State withReadLate(String key, Roster.State current) {
+        Roster.State stored = readLate.get(key);
+        if (stored == null || !current.list().isEmpty()) {
+            readLate.remove(key);
+            return current;
+        }
+        Map<String, Roster.Stored> members = new LinkedHashMap<>();
+        Stream.concat(stored.members().stream(), current.members().stream())
+                .forEach(member -> members.put(member.name(), member));
+        Map<String, String> ids = new HashMap<>(stored.ids());
+        ids.putAll(current.ids());
+        return new Roster.State(
+                stored.list(),
+                List.copyOf(members.values()),
+                ids,
+                Stream.concat(stored.failures().stream(), current.failures().stream())
+                        .distinct()
+                        .toList());
     }
 
     private StateFile<Roster.State> file(StateDirectory in, String key) {
         return files.computeIfAbsent(
                 "rosters/" + key + ".json",
-                name -> in.file(name, content -> parse(content, in.path().resolve(name))));
+                name -> in.file(
+                        name, content -> parse(content, in.path().resolve(name)), stored -> readLate.put(key, stored)));
     }
 
     private static byte[] toJson(Roster.State state) throws IOException {

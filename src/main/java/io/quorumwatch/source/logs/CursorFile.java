@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,8 +26,11 @@ final class CursorFile {
 
     private final StateFile<Map<String, String>> file;
 
+    /** They stay in the file for each log that has no newer cursor. */
+    private final Map<String, String> readLate = new ConcurrentHashMap<>();
+
     CursorFile(StateDirectory directory) {
-        file = directory.file("cursors.json", this::parse);
+        file = directory.file("cursors.json", this::parse, readLate::putAll);
     }
 
     /** Returns no cursors if the file is missing or damaged. */
@@ -61,6 +65,9 @@ final class CursorFile {
         Map<String, String> fields = new TreeMap<>(cursors);
         // A string, because releases without a version marker reject other values.
         fields.put(FormatVersion.FIELD, String.valueOf(VERSION));
-        file.saveEventually(() -> JSON.writeValueAsBytes(fields));
+        file.saveEventually(() -> {
+            readLate.forEach(fields::putIfAbsent);
+            return JSON.writeValueAsBytes(fields);
+        });
     }
 }

@@ -39,7 +39,8 @@ public final class Checkpointer {
     public Checkpointer(Vertx vertx, RpcSession session, StateDirectory directory, Path path, AgentClock clock) {
         this.vertx = vertx;
         this.session = session;
-        file = directory.file(path.toAbsolutePath().toString(), content -> content);
+        // The session continues from the checkpoint that it read, and so scans everything that a later one covers.
+        file = directory.file(path.toAbsolutePath().toString(), content -> content, later -> {});
         next = new Alarm(Timers.of(vertx), clock, this::save);
     }
 
