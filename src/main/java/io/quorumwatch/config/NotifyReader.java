@@ -146,9 +146,12 @@ final class NotifyReader {
         String severity = minSeverity(kind, keys);
         ReceiverMatch match = MatchReader.read(kind == Kind.ALERTMANAGER ? null : keys.find("match"));
         boolean allChanges = kind == Kind.WEBHOOK && keys.flag("all-changes", false);
-        UnaryOperator<ReceiverConfig> options = kind == Kind.WEBHOOK
-                ? template(keys, allChanges)
-                : kind == Kind.SLACK ? timing(keys) : UnaryOperator.identity();
+        UnaryOperator<ReceiverConfig> options = switch (kind) {
+            case WEBHOOK -> template(keys, allChanges);
+            case SLACK -> timing(keys);
+            case ALERTMANAGER -> absenceGrace(keys);
+            case PAGERDUTY, EMAIL -> UnaryOperator.identity();
+        };
         keys.close();
         ReceiverConfig receiver = receiver(kind, endpoint, secret, severity, match, allChanges);
         return receiver == null ? null : options.apply(receiver);
@@ -178,6 +181,12 @@ final class NotifyReader {
         BodyTemplate template = TemplateReader.read(keys, files);
         UnaryOperator<ReceiverConfig> timing = timing(keys);
         return receiver -> timing.apply(receiver.withTemplate(template));
+    }
+
+    /** Alertmanager has no grace unless it is set, and repeats its pages by itself. */
+    private static UnaryOperator<ReceiverConfig> absenceGrace(Section keys) {
+        Duration grace = keys.duration("absence-grace", Duration.ZERO);
+        return receiver -> grace == null ? receiver : receiver.withTiming(grace, null);
     }
 
     /** Reads the settings of a receiver that people read. */

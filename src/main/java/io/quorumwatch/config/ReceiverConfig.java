@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param minSeverity the lowest severity that it receives: info, warning, page or critical
  * @param match the alerts that it receives
  * @param allChanges whether a webhook gets every change of an incident at once, and not only news
- * @param absenceGrace how long a member may be absent from a serving cluster before that is news; zero unless people read the receiver
+ * @param absenceGrace how long a member may be absent from a serving cluster before that is news; zero for PagerDuty and plain webhooks
  * @param repeatEvery how often an open page is repeated; null for never
  * @param template the body of a webhook that people read
  * @param email present exactly for {@link Kind#EMAIL}

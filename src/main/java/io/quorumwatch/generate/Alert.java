@@ -38,7 +38,7 @@ record Alert(
     /** One for each condition, then those about what no condition can tell: that nobody judges. */
     static List<Alert> all(Scope scope) {
         List<Alert> alerts = new ArrayList<>();
-        ConditionAlert.all(scope).forEach(each -> alerts.add(each.alert()));
+        ConditionAlert.all(scope).forEach(each -> alerts.addAll(each.rules(scope.warningHold())));
         alerts.addAll(unwatched());
         return alerts;
     }

@@ -1,6 +1,8 @@
 package io.quorumwatch.generate;
 
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AlertLabels;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -50,6 +52,15 @@ public final class AlertTests {
     public static String yaml(Scope scope, @Nullable String runbook, String rules) {
         List<Map<String, Object>> tests = new ArrayList<>();
         List<ConditionAlert> alerts = ConditionAlert.all(scope);
+        if (!scope.warningHold().isZero()) {
+            tests.add(test(
+                    List.of(waitsAsAWarning(alerts.get(0).withSeverity(Severity.WARNING), scope.warningHold())),
+                    runbook,
+                    scope.labels()));
+            alerts = alerts.stream()
+                    .map(each -> each.withSeverity(Severity.PAGE))
+                    .toList();
+        }
         batches(alerts).forEach(batch -> tests.add(test(batch, runbook, scope.labels())));
         courses(alerts).forEach(course -> tests.add(test(List.of(course), runbook, scope.labels())));
         return YamlFile.of(
@@ -92,6 +103,16 @@ public final class AlertTests {
                         "0x8"),
                 List.of("0m", "4m"),
                 List.of("2m"));
+    }
+
+    private static Course waitsAsAWarning(ConditionAlert condition, Duration hold) {
+        long minutes = hold.toMinutes();
+        return course(
+                condition,
+                "a warning waits for the absence grace",
+                Map.of(firing(condition, condition.cluster(), AGENT), "1x" + (minutes + 2)),
+                List.of((minutes - 1) + "m"),
+                List.of((minutes + 1) + "m"));
     }
 
     private static Course outlivesARestart(ConditionAlert condition) {

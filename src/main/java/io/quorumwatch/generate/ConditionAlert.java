@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -50,6 +51,25 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
             conditions.forEach((key, users) -> alerts.add(forAnyCluster(key, users)));
         }
         return alerts;
+    }
+
+    /** The rule itself or, if warnings must wait, one for them and one for the other severities. */
+    List<Alert> rules(Duration warningHold) {
+        if (warningHold.isZero()) {
+            return List.of(alert);
+        }
+        SortedMap<String, String> warning = new TreeMap<>(alert.labels());
+        warning.put("severity", Severity.WARNING.word());
+        return List.of(selecting("!=", Duration.ZERO, alert.labels()), selecting("=", warningHold, warning));
+    }
+
+    private Alert selecting(String comparison, Duration hold, SortedMap<String, String> labels) {
+        String expression = alert.expression().replaceFirst("}$", ", severity" + comparison + "\"warning\"}");
+        return new Alert(alert.key(), expression, hold, labels, alert.summary(), alert.description());
+    }
+
+    ConditionAlert withSeverity(Severity other) {
+        return new ConditionAlert(alert, cluster, other);
     }
 
     /** The most common variant matches by exclusion, so that clusters added later still alert. */

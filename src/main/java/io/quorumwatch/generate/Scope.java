@@ -8,6 +8,7 @@ import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import java.time.Duration;
@@ -88,6 +89,21 @@ public final class Scope {
 
     AlertLabels labels() {
         return config == null ? AlertLabels.NONE : config.notification().labels();
+    }
+
+    /**
+     * How long a generated warning waits; zero unless an Alertmanager has an {@code absence-grace}. The agent's own alert, which inhibits it,
+     * arrives first.
+     */
+    Duration warningHold() {
+        return config == null
+                ? Duration.ZERO
+                : config.notification().receivers().stream()
+                        .filter(receiver -> receiver.kind() == ReceiverConfig.Kind.ALERTMANAGER
+                                && !receiver.absenceGrace().isZero())
+                        .map(receiver -> receiver.absenceGrace().plusMinutes(1))
+                        .max(Duration::compareTo)
+                        .orElse(Duration.ZERO);
     }
 
     boolean hasFleet() {

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param audience null for a webhook
  * @param outage whether it is the alert of an outage
  * @param outageStart when that outage began or escalated, if its alert must be distinguished from the one before; otherwise null
+ * @param faultStart when the latest further fault began, for a receiver that notifies only of new labels; null while there is only the first
  * @param content the incident, reduced to the conditions that this alert reports; resolved if the alert should be closed
  * @param labels the cluster's labels, kept so that a removed cluster's resolution is routed like its page
  * @param shared the agent's labels when the alert opened. They are part of its identity, so it keeps them to its end
@@ -32,6 +33,7 @@ record Alert(
         @Nullable Audience audience,
         boolean outage,
         @Nullable Instant outageStart,
+        @Nullable Instant faultStart,
         Incident content,
         Map<String, String> labels,
         AlertLabels shared,
@@ -47,6 +49,7 @@ record Alert(
                 context.alias(),
                 channel.audience(),
                 channel.outage(),
+                null,
                 null,
                 content,
                 context.labels(),
@@ -84,6 +87,7 @@ record Alert(
                 audience,
                 outage,
                 outageStart,
+                faultStart,
                 content,
                 labels,
                 shared,
@@ -94,21 +98,72 @@ record Alert(
     }
 
     Alert withOutageStart(@Nullable Instant start) {
-        return new Alert(alias, audience, outage, start, content, labels, shared, news, revision, firedAt, extended);
+        return new Alert(
+                alias, audience, outage, start, faultStart, content, labels, shared, news, revision, firedAt, extended);
+    }
+
+    Alert withFaultStart(@Nullable Instant start) {
+        return new Alert(
+                alias,
+                audience,
+                outage,
+                outageStart,
+                start,
+                content,
+                labels,
+                shared,
+                news,
+                revision,
+                firedAt,
+                extended);
     }
 
     Alert withShared(AlertLabels next) {
         return new Alert(
-                alias, audience, outage, outageStart, content, labels, next, news, revision, firedAt, extended);
+                alias,
+                audience,
+                outage,
+                outageStart,
+                faultStart,
+                content,
+                labels,
+                next,
+                news,
+                revision,
+                firedAt,
+                extended);
     }
 
     Alert withNews(News next) {
         return new Alert(
-                alias, audience, outage, outageStart, content, labels, shared, next, revision, firedAt, extended);
+                alias,
+                audience,
+                outage,
+                outageStart,
+                faultStart,
+                content,
+                labels,
+                shared,
+                next,
+                revision,
+                firedAt,
+                extended);
     }
 
     Alert withRevision(long next) {
-        return new Alert(alias, audience, outage, outageStart, content, labels, shared, news, next, firedAt, extended);
+        return new Alert(
+                alias,
+                audience,
+                outage,
+                outageStart,
+                faultStart,
+                content,
+                labels,
+                shared,
+                news,
+                next,
+                firedAt,
+                extended);
     }
 
     /** Returns this alert resolved; {@code resolution} is null if the incident itself stays open. */
@@ -122,6 +177,7 @@ record Alert(
                 audience,
                 outage,
                 outageStart,
+                faultStart,
                 resolved,
                 labels,
                 shared,

@@ -148,6 +148,7 @@ record AlertRules(Receiver receiver, Incident incident, ClusterContext context, 
                 previous.audience(),
                 previous.outage(),
                 previous.outageStart(),
+                previous.faultStart(),
                 content,
                 // A cluster that is being removed has lost its labels, and its alert must keep them.
                 context.conditions().plan() == null ? previous.labels() : context.labels(),

@@ -75,6 +75,9 @@ record AlertSuccession(List<Delivery> deliveries) {
     /** Whether a change must wait for the other half of a succession. A page never waits. */
     boolean waits(Delivery delivery, Instant now, long nanos) {
         Alert alert = delivery.alert;
+        if (alert.resolved() && !delivery.isPending()) {
+            return deliveries.stream().anyMatch(each -> !each.alert.resolved() && nanos < each.heldUntilNanos);
+        }
         if (!delivery.isPending() || alert.audience() != Channel.ON_CALL.audience()) {
             return false;
         }
@@ -92,11 +95,15 @@ record AlertSuccession(List<Delivery> deliveries) {
     }
 
     /**
-     * The ends that Alertmanager has already accepted. They go with every request for the cluster: a group notifies of each resolved alert
-     * that its latest notification lacked, so ends that were repeated at different times would each notify again.
+     * The alerts that Alertmanager has already accepted. They go with every request for the cluster: a group notifies of each resolved alert
+     * that its latest notification lacked, so ends that were repeated at different times would each notify again. After a restart, an
+     * end without the firing alerts would read as a recovery.
      */
-    Stream<Delivery> acceptedEnds() {
-        return deliveries.stream().filter(each -> each.alert.resolved() && !each.isPending());
+    Stream<Delivery> accepted(long nanos) {
+        return deliveries.stream()
+                .filter(each -> !each.isPending()
+                        && !each.isUnannounced()
+                        && (each.alert.resolved() || (nanos >= each.heldUntilNanos && each.rejection == null)));
     }
 
     private Stream<Delivery> firing(Channel channel) {

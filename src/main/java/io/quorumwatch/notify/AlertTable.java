@@ -148,7 +148,8 @@ final class AlertTable {
         Delivery delivery = get(alias, slot);
         Receipts.Receipt sent = delivery == null || delivery.alert.resolved() ? receipts.open(incident, channel) : null;
         if (sent != null && isUnknownHere(sent, alias, channel, slot)) {
-            Alert adopted = rules.adopt(channel, sent.severity(), sent.at());
+            Alert adopted = rules.adopt(channel, sent.severity(), sent.at())
+                    .withFaultStart(receipts.faultStart(incident, channel));
             delivery = addOpen(channel.outage() ? adopted.withOutageStart(outageStart(rules, null)) : adopted);
         }
         Alert next = rules.next(channel, delivery == null || delivery.alert.resolved() ? null : delivery.alert);
@@ -165,6 +166,9 @@ final class AlertTable {
                 resolveEarlierOutage(delivery, next, lostItsIncident);
                 next = lostItsIncident ? next.revised(incident.at()) : next;
             }
+        }
+        if (integration.expiresAlerts() && !next.resolved()) {
+            next = AlertNews.refreshed(delivery, next, newsRule.absenceGrace());
         }
         if (delivery == null) {
             delivery = new Delivery(slot, next);
@@ -251,6 +255,10 @@ final class AlertTable {
             // Every agent saw the alert open at the same time, so they agree on its first message.
             Instant changedAt =
                     delivery.isUnannounced() ? alert.firedAt() : alert.content().at();
+            if (integration.expiresAlerts()) {
+                alert = AlertNews.withFurtherFaults(alert);
+                var unused = replaceLabelSet(delivery, alert);
+            }
             replace(delivery, alert.withNews(alert.news().forgetting(due)).revised(changedAt));
         }
     }
@@ -343,17 +351,16 @@ final class AlertTable {
      * to a channel of their own. Returns whether the audience still has a firing alert.
      */
     private boolean replaceLabelSet(Delivery delivery, Alert next) {
-        Alert before = delivery.alert;
         if (next.resolved()) {
             remove(delivery);
             end(
-                    before,
+                    delivery,
                     next.content().at().plus(AlertSuccession.LINGER),
                     next.content().resolution());
             return false;
         }
-        if (!labelSet(before).equals(labelSet(next))) {
-            end(before, next.content().at(), null);
+        if (!labelSet(delivery.alert).equals(labelSet(next))) {
+            end(delivery, next.content().at(), null);
         }
         Delivery ended = get(next.alias(), labelSet(next));
         if (ended != null) {
@@ -362,7 +369,11 @@ final class AlertTable {
         return true;
     }
 
-    private void end(Alert alert, Instant at, @Nullable Resolution resolution) {
+    private void end(Delivery delivery, Instant at, @Nullable Resolution resolution) {
+        if (delivery.isUnannounced()) {
+            return;
+        }
+        Alert alert = delivery.alert;
         Delivery ended = new Delivery(
                 labelSet(alert), alert.resolve(at, resolution, alert.content().causes()));
         ended.opened = true;

@@ -61,6 +61,10 @@ final class AlertText {
             labels.put(
                     "outage_start", outageStart.truncatedTo(ChronoUnit.SECONDS).toString());
         }
+        Instant faultStart = alert.faultStart();
+        if (faultStart != null) {
+            labels.put("fault_start", faultStart.toString());
+        }
         if (alert.outage()) {
             labels.put("outage", "true");
         } else if (first != null && first.condition().equals(HeldBackBy.UNIVERSE_INCIDENT.word())) {

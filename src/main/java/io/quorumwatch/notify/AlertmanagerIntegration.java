@@ -27,6 +27,10 @@ final class AlertmanagerIntegration implements Integration {
         if (AlertSuccession.reportsRecovery(alert) && content.resolution() != Resolution.REMOVED) {
             addRecovery(annotations, content);
         }
+        if (!alert.resolved()) {
+            // A resolved alert that still has this has only expired.
+            annotations.put("unresolved", "true");
+        }
         Map<String, Object> json = new TreeMap<>();
         json.put("labels", AlertText.labels(alert));
         json.put("annotations", annotations);

@@ -53,7 +53,8 @@ final class DeliveryContext {
         // The names of receivers that share a server already have their kind.
         boolean lacksKind = !recipient.isEmpty() || address.equals(receiver.server());
         String name = lacksKind ? address + " (" + receiver.kind().key() + ")" : address;
-        boolean everyChange = receiver.newsRule().everyChange();
+        boolean everyChange =
+                receiver.newsRule().everyChange() || receiver.integration().expiresAlerts();
         String status = (everyChange ? Integration.Occasion.FIRST : occasion).title(alert);
         String incident = alert.content().id();
         boolean known = everyChange

@@ -142,6 +142,8 @@ final class DeliveryFile {
                     stored.putIfAbsent("shared", MAPPER.valueToTree(AlertLabels.NONE));
                     stored.putIfAbsent("outage", stored.booleanNode(false));
                     stored.putIfAbsent("outage_start", stored.nullNode());
+                    // Nor do those up to 0.7.0 write this one.
+                    stored.putIfAbsent("fault_start", stored.nullNode());
                 }
                 StoredAlert alert = MAPPER.treeToValue(json, StoredAlert.class);
                 found.put(alert.key(), alert);

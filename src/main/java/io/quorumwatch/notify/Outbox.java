@@ -128,12 +128,13 @@ final class Outbox {
 
     /** An alert that expires is always repeated. Its end is not sent ahead of time, because a later one would take precedence. */
     private boolean hasSomethingToSend(Delivery delivery) {
+        if (!integration.expiresAlerts()) {
+            return isCurrent(delivery) && delivery.isPending();
+        }
         Alert alert = delivery.alert;
-        return isCurrent(delivery)
-                && (integration.expiresAlerts()
-                        ? !alert.resolved()
-                                || !alert.content().at().isAfter(shared.clock().wall())
-                        : delivery.isPending());
+        boolean endsLater =
+                alert.resolved() && alert.content().at().isAfter(shared.clock().wall());
+        return isCurrent(delivery) && !delivery.isUnannounced() && !endsLater;
     }
 
     private boolean isConfirmedAfterRestart(Delivery delivery) {
@@ -215,8 +216,10 @@ final class Outbox {
                 : due.stream()
                         .filter(each -> each.rejection == null && each.failures < ATTEMPTS_PER_TURN)
                         .limit(MAX_BATCH)
-                        .flatMap(each -> Stream.concat(succession(each).acceptedEnds(), Stream.of(each)))
+                        .flatMap(each -> Stream.concat(succession(each).accepted(shared.nanos()), Stream.of(each)))
                         .distinct()
+                        // A restarted Alertmanager notifies as soon as it has the first alert of a group.
+                        .sorted(Comparator.comparing(each -> each.alert.resolved()))
                         .toList();
     }
 
@@ -272,7 +275,9 @@ final class Outbox {
         Map<Delivery, Alert> alerts = new LinkedHashMap<>();
         List<String> bodies = new ArrayList<>();
         for (Delivery each : deliveries) {
-            each.clearNews();
+            if (!integration.expiresAlerts()) {
+                each.clearNews();
+            }
             Alert alert = each.alert;
             boolean opened = each.opened || receipts.open(alert.content(), alert.channel()) != null;
             each.untried = false;

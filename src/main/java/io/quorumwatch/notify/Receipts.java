@@ -23,6 +23,7 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
 
     private static final String RESOLVED = "resolved";
     private static final String RESOLVED_WITH_LABELS = "resolved-with-labels";
+    private static final String FAULT_START = "fault-start";
     private static final String WHOLE_CHANGE = "";
     private static final String CLAIMED = "/claimed";
     private static final List<String> STATES = Stream.concat(
@@ -48,6 +49,13 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
         }
         Receipt latest = latest(incident.watched(), channel);
         return latest.state().equals(RESOLVED) ? null : latest;
+    }
+
+    /** The {@link Alert#faultStart} with which the fleet has sent the open alert of this incident, or null. */
+    @Nullable
+    Instant faultStart(Incident incident, Channel channel) {
+        Instant start = gate.lastDelivery(incident.watched(), receiver.id() + key(channel, FAULT_START));
+        return start.isAfter(incident.openedAt()) ? start : null;
     }
 
     /** Whether any agent of the fleet has opened or resolved this alert's channel. */
@@ -140,6 +148,10 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
             }
         }
         share(alert.cluster(), key(channel, state(alert)), at);
+        Instant faultStart = alert.faultStart();
+        if (faultStart != null) {
+            gate.delivered(alert.cluster(), receiver.id() + key(channel, FAULT_START), faultStart);
+        }
         String installation = AlertText.installation(alert);
         if (sentHere && alert.resolved() && receiver.integration().keepsAlertsByKey() && !installation.isEmpty()) {
             share(alert.cluster(), key(channel, RESOLVED_WITH_LABELS), at);

@@ -89,10 +89,11 @@ record Receiver(String id, String key, boolean sharesUrl, String source, Receive
         };
     }
 
+    /** People read what Alertmanager passes on, so it has their rule. {@link AlertNews} sends it the other changes too. */
     NewsRule newsRule() {
         return new NewsRule(
-                integration().expiresAlerts() || config.allChanges(),
-                integration().isReadByPeople(),
+                config.allChanges(),
+                integration().isReadByPeople() || integration().expiresAlerts(),
                 config.absenceGrace());
     }
 }

@@ -223,7 +223,7 @@ kubernetes:
 
 notify:
   keys:
-    alertmanagers: {list-of: endpoint, description: "Alertmanagers, by base URL."}
+    alertmanagers: {list-of: alertmanager, description: "Alertmanagers, by base URL."}
     webhooks: {list-of: webhook, aliases: [webhook-configs], description: "Receivers of a JSON POST when an incident opens, changes or resolves."}
     slack: {list-of: slack, aliases: [slack-configs], description: "Slack incoming webhooks."}
     pagerduty: {list-of: pagerduty, aliases: [pagerduty-configs], description: "PagerDuty Events v2 integrations."}
@@ -238,6 +238,12 @@ notify:
         warning: {is: text, description: "Default: warning."}
         page: {is: text, description: "Default: page. Use critical for the routes of kube-prometheus-stack."}
         critical: {is: text, description: "Default: critical."}
+
+alertmanager:
+  type: [object, string]
+  keys:
+    <<: *endpoint
+    absence-grace: {is: duration, description: "How long a member may be absent from a serving cluster before its warning is sent. Default: 0s."}
 
 webhook:
   type: [object, string]

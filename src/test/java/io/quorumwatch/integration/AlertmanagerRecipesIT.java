@@ -14,10 +14,15 @@ import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,6 +92,62 @@ class AlertmanagerRecipesIT {
         assertThat(bodies("/stack/pager"))
                 .extracting(each -> each.getString("status"))
                 .containsExactly("firing", "resolved");
+    }
+
+    @Test
+    void bothRoutesReportAFurtherMemberAndAnExpiredAlertIsNoRecovery() throws Exception {
+        mock = new MockReceiver(vertx, new SystemClock(), new HttpServerOptions());
+        try (EtcdCluster etcd = EtcdCluster.start(5);
+                AlertmanagerServer alertmanager = withShortTimers(manualRecipe(mock.url("/manual")))) {
+            String notify = "notify: {alertmanagers: [{url: '" + alertmanager.address()
+                    + "', absence-grace: 2s}], slack: [{url: '" + mock.url("/slack") + "', absence-grace: 2s}]}";
+            try (AgentProcess agent = AgentProcess.run(etcd.quickConfiguration("kv") + notify)) {
+                Eventually.passes(
+                        "the cluster is ready",
+                        Waiting.LIMIT,
+                        () -> assertThat(agent.http().get("/health/kv").status())
+                                .isEqualTo(200));
+                int leader = etcd.indexOf(etcd.awaitLeader(Waiting.LIMIT));
+                for (int member : List.of((leader + 1) % 5, (leader + 2) % 5)) {
+                    String name = etcd.members().get(member).name();
+                    etcd.kill(member);
+                    Eventually.passes("both routes name " + name, Waiting.LIMIT.multipliedBy(2), () -> {
+                        assertThat(bodies("/slack"))
+                                .anyMatch(body -> body.getString("text").contains(name));
+                        assertThat(chat("/manual")).anyMatch(message -> message.contains(name));
+                    });
+                }
+            }
+            assertThat(chat("/manual")).allMatch(message -> message.startsWith("Firing"));
+
+            expireAlerts(alertmanager);
+
+            Eventually.passes(
+                    "chat reports the expiry",
+                    Waiting.LIMIT,
+                    () -> assertThat(chat("/manual"))
+                            .last()
+                            .asString()
+                            .startsWith("No longer reported: kv ")
+                            .contains("Check the agent"));
+        }
+    }
+
+    /** Brings the end of the stopped agent's alerts forward, and changes nothing else in them. */
+    private void expireAlerts(AlertmanagerServer alertmanager) throws Exception {
+        JsonArray alerts = new JsonArray();
+        alertmanager
+                .alerts()
+                .forEach(alert -> alerts.add(new JsonObject(alert.toString()).put("endsAt", Instant.now())));
+        HttpRequest request = HttpRequest.newBuilder(alertmanager.address().resolve("/api/v2/alerts"))
+                .header("Content-Type", "application/json")
+                .timeout(Waiting.LIMIT)
+                .POST(HttpRequest.BodyPublishers.ofString(alerts.encode()))
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(200);
     }
 
     private static String manualRecipe(String receivers) throws IOException {

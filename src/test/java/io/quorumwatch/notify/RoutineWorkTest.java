@@ -252,6 +252,70 @@ class RoutineWorkTest {
         assertThat(world.slack.news()).hasSize(proven ? 1 : 0);
     }
 
+    /** Both routes get the same faults: reboots, a member that stays down, and then another one. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void alertmanagerNotifiesWhenChatDoes(int agents) {
+        world = new Simulation(agents, "kv");
+        world.configure(world.slack.config(), world.alertmanager.config().withTiming(Duration.ofMinutes(3), null));
+        ChatGroup chat = new ChatGroup(world.alertmanager);
+        for (String member : MEMBERS) {
+            absent(member, "member-stopped", Service.SERVING);
+            advance(45, chat);
+        }
+        assertThat(world.alertmanager.messages).isEmpty();
+
+        advance(200, chat);
+        assertThat(chat.posts).hasSize(1).hasSameSizeAs(world.slack.messages);
+
+        absent("m0", "member-stopped", Service.SERVING);
+        advance(240, chat);
+        assertThat(chat.posts).hasSize(2).hasSameSizeAs(world.slack.messages);
+        assertThat(chat.posts.get(1).firing())
+                .singleElement()
+                .satisfies(alert -> assertThat(
+                                alert.json().getJsonObject("annotations").getString("title"))
+                        .contains("m0"));
+
+        world.restart(world.agent());
+        advance(120, chat);
+        assertThat(world.alertmanager.open()).hasSize(1);
+        assertThat(chat.posts).hasSize(2);
+    }
+
+    @Test
+    void alertmanagersGraceHoldsNoPage() {
+        world.configure(world.alertmanager.config().withTiming(Duration.ofMinutes(3), null));
+        absent("m0", "member-stopped", Service.SERVING);
+        world.advance(20);
+
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(1);
+
+        assertThat(world.alertmanager.news()).containsExactly("kv page");
+    }
+
+    @Test
+    void aRestartedAlertmanagerGetsTheFiringAlertBeforeAnyThatHasEnded() {
+        absent("m0", "member-stopped", Service.SERVING);
+        world.advance(25);
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(17);
+        world.fire("kv", Trouble.OUTAGE, Trouble.WARNING);
+        for (int second = 0; second < 300; second++) {
+            world.alertmanager.skipNews();
+            world.advance(1);
+            assertThat(world.alertmanager.news().stream().limit(1)).doesNotContain("kv resolved");
+        }
+    }
+
+    private void advance(int seconds, ChatGroup chat) {
+        for (int i = 0; i < seconds; i++) {
+            world.advance(1);
+            chat.tick(world.time.wall());
+        }
+    }
+
     private void crash(String member) {
         absent(member, "member-stopped", Service.SERVING);
         world.advance(6);
