@@ -33,9 +33,10 @@ final class GuardedRules implements Rules {
         this.concern = concern;
         this.barrier = barrier;
         this.onIncomplete = onIncomplete;
-        name = rules instanceof FailedRules failed
+        String type = rules instanceof FailedRules failed
                 ? failed.name()
-                : rules.getClass().getName() + " (" + concern.word() + ")";
+                : rules.getClass().getName();
+        name = type + " (" + concern.word() + ")";
     }
 
     /** Guards each class of the rules separately. {@code onIncomplete} is called during an assessment that may lack findings. */
