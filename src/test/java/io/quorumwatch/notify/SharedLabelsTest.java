@@ -51,7 +51,11 @@ class SharedLabelsTest {
     }
 
     private Map<String, Object> alertmanagerLabels() {
-        return world.alertmanager.last().json().getJsonObject("labels").getMap();
+        Message lastFiring = world.alertmanager.messages.stream()
+                .filter(each -> each.severity() != null)
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        return lastFiring.json().getJsonObject("labels").getMap();
     }
 
     @Test
