@@ -11,6 +11,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Question;
 import io.quorumwatch.catalogue.ServiceNeeds;
@@ -156,10 +157,23 @@ public final class Answers {
                                 .entries(plan.catalogue().require(key).concern())
                                 .isEmpty());
         return Stream.concat(
-                entries.stream().flatMap(this::unlessFalse),
+                entries.stream()
+                        .flatMap(entry -> isUnmeasuredLag(question, entry)
+                                ? Objection.of(State.YES, "lag is not measured")
+                                : unlessFalse(entry)),
                 unreported || (entries.isEmpty() && question.proof() == Question.Proof.NONE)
                         ? unknown("needs a first evaluation")
                         : Stream.empty());
+    }
+
+    /** Members that serve, with one leader and all their links, are healthy as far as anything shows. The blind spot names the metric. */
+    private boolean isUnmeasuredLag(Question question, VerdictEntry entry) {
+        Verdict verdict = entry.verdict();
+        return question.proof() == Question.Proof.MEMBERS
+                && Condition.MEMBER_LAGGING.isOf(verdict)
+                && verdict.reason().equals(UnknownReason.NO_SIGNAL.word())
+                && values.isCurrent(entry)
+                && !entry.hurts();
     }
 
     private Stream<Objection> unlessFalse(VerdictEntry entry) {

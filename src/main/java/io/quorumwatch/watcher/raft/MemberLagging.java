@@ -55,7 +55,7 @@ final class MemberLagging implements MemberRule {
         MemberView leader = view.singleLeader(now);
         Lag lag = lags.get(member.name());
         Supplier<Map<String, Object>> evidence = () -> evidence(member, leader, lag);
-        UnknownReason why = unknown(now, member, leader);
+        UnknownReason why = unknown(now, view, member, leader);
         if (why != null) {
             findings.reportUnknown(MEMBER_LAGGING, member.name(), why, evidence);
         } else if (lag != null && isProven(lag)) {
@@ -69,7 +69,8 @@ final class MemberLagging implements MemberRule {
         return lag.readings >= plan.limit(Limit.RAFT_READINGS);
     }
 
-    private static @Nullable UnknownReason unknown(Instant now, MemberView member, @Nullable MemberView leader) {
+    private static @Nullable UnknownReason unknown(
+            Instant now, ClusterView view, MemberView member, @Nullable MemberView leader) {
         if (!member.joined(now)) {
             return Followers.notJoined(member, now);
         }
@@ -78,7 +79,13 @@ final class MemberLagging implements MemberRule {
         }
         boolean nothingToCompare =
                 !member.signals().has(Signal.COMMIT_INDEX) || !leader.signals().has(Signal.COMMIT_INDEX);
-        return nothingToCompare && !member.signals().has(Signals.PROVEN_LAG) ? UnknownReason.NO_COMMIT_YET : null;
+        if (!nothingToCompare || member.signals().has(Signals.PROVEN_LAG)) {
+            return null;
+        }
+        // Every round is committed, so a leader that has finalized one would show an index if it exported any.
+        boolean notExported =
+                view.telling(Signal.COMMIT_INDEX, now) == 0 && leader.signals().get(Signal.ROUNDS_FINALIZED) > 0;
+        return notExported ? UnknownReason.NO_SIGNAL : UnknownReason.NO_COMMIT_YET;
     }
 
     /** A lag that does not grow, because nothing is written or the member is catching up, is no reason to page. */
