@@ -6,7 +6,9 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ServiceFindings;
+import io.quorumwatch.state.StalledChain;
 import io.quorumwatch.state.VerdictEntry;
 import io.quorumwatch.state.VerdictTable;
 import java.time.Instant;
@@ -54,13 +56,15 @@ final class AvailabilityRules {
     }
 
     /** What a cluster's verdicts add to its timeline. Data that cannot be trusted is no downtime, and neither is a recovery period. */
-    static ServiceFindings findings(VerdictTable table, HealthPolicy policy) {
+    static ServiceFindings findings(VerdictTable table, ClusterState state) {
+        HealthPolicy policy = HealthPolicy.of(state.plan());
         Verdict outage = table.entries().stream()
                 .filter(topic -> topic.hurts() && policy.stopsService(topic.condition()))
                 .filter(topic -> addsOutage(topic, table.entries(), policy))
                 .map(topic -> Objects.requireNonNull(topic.fired()))
                 .filter(fired -> !fired.recovering())
-                .min(Comparator.comparing(Verdict::since))
+                .min(Comparator.comparing((Verdict fired) -> StalledChain.isUnconfirmed(state, fired))
+                        .thenComparing(Verdict::since))
                 .orElse(null);
         Verdict stall = table.verdict(Condition.ROUND_STALL.key(), null);
         RoundFigures rounds =

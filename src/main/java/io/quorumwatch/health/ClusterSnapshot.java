@@ -127,7 +127,7 @@ public record ClusterSnapshot(
 
     /** What its verdicts say about its service. */
     public ServiceFindings serviceFindings() {
-        return AvailabilityRules.findings(table, HealthPolicy.of(state.plan()));
+        return AvailabilityRules.findings(table, state);
     }
 
     /** A value in the evidence of a cluster-wide condition; null while that is unknown. */

@@ -4,6 +4,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.RestartDowntime;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.ServiceTimeline.Period;
+import io.quorumwatch.state.StalledChain;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,7 +29,7 @@ final class DowntimeBudget {
      */
     static @Nullable Instant exceededSince(ClusterState state, Duration pageAfter, Instant notBefore, Instant now) {
         Instant from = Instants.later(notBefore, now.minus(WINDOW));
-        List<Period> recent = state.timeline().downtimes().stream()
+        List<Period> recent = StalledChain.pagingDowntimes(state).stream()
                 .filter(each -> each.from().isAfter(from))
                 .toList();
         List<Period> counted = recent.stream()

@@ -9,6 +9,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.StalledChain;
 import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Quorum;
 import io.quorumwatch.state.picture.Voters;
@@ -39,7 +40,7 @@ final class ImpactRule {
                 members.put(member.name(), serving.label());
             }
         }
-        Impact.Service service = service(state.plan(), state.service(now), readiness);
+        Impact.Service service = service(state, state.service(now), readiness);
         Quorum quorum = state.picture(now).quorum();
         Impact.Voters voters = voters(state, quorum, now);
         // The last scrape of a survivor can still show the leader that it is about to lose.
@@ -97,17 +98,19 @@ final class ImpactRule {
                                 && check.kind() == failure.check().kind()));
     }
 
-    private static Impact.Service service(WatchPlan plan, Service service, Readiness readiness) {
+    private static Impact.Service service(ClusterState state, Service service, Readiness readiness) {
+        WatchPlan plan = state.plan();
         if (!service.ready()) {
             return service.fails() ? Impact.Service.NOT_SERVING : Impact.Service.UNKNOWN;
         }
         HealthPolicy policy = HealthPolicy.of(plan);
         List<String> outages = readiness.reasons().values().stream()
-                .filter(policy::meansOutage)
+                .filter(reason -> policy.meansOutage(reason) && !StalledChain.isUnconfirmed(state, reason))
                 .toList();
         if (outages.isEmpty()) {
             boolean doubted = readiness.reasons().values().stream()
-                    .anyMatch(reason -> plan.availability(reason) == Availability.UNKNOWN);
+                    .anyMatch(reason -> plan.availability(reason) == Availability.UNKNOWN
+                            || StalledChain.isUnconfirmed(state, reason));
             return service.serves() && !doubted ? Impact.Service.SERVING : Impact.Service.UNKNOWN;
         }
         return outages.stream().anyMatch(policy::stopsService)

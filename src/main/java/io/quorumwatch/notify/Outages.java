@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.StalledChain;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -41,9 +42,12 @@ final class Outages {
         return pages(incident) || (impact != null && impact.service() == Impact.Service.NOT_SERVING);
     }
 
-    /** Whether the cluster is down, and its page is still to come. */
+    /** Whether the cluster is down or a chain may have stalled, and the page is still to come. */
     static boolean isAboutToPage(Incident incident) {
-        return isDown(incident) && !incident.severity().pages();
+        boolean stalled = incident.conditions().stream()
+                .anyMatch(each ->
+                        each.firing() && !each.recovering() && each.condition().equals(StalledChain.CONDITION));
+        return (isDown(incident) || stalled) && !incident.severity().pages();
     }
 
     /**

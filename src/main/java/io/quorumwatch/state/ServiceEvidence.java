@@ -176,7 +176,10 @@ final class ServiceEvidence {
                 .filter(this::isUnseen)
                 .map(ObservedMember::name)
                 .toList();
-        if (members.isEmpty() || (!isLockFree() && cluster.picture(now).couldServe(unseen, plan.serviceNeeds()))) {
+        if (members.isEmpty()
+                || (!isLockFree()
+                        && !survivorsLackPrimary()
+                        && cluster.picture(now).couldServe(unseen, plan.serviceNeeds()))) {
             return Reason.CANNOT_SEE;
         }
         if (awaitsFirstRound()) {
@@ -193,10 +196,35 @@ final class ServiceEvidence {
                                 leader -> isCurrent(leader) && history(leader).isAttached())) {
             return Reason.NO_LEADER;
         }
-        boolean writesFail = members.stream()
-                .flatMap(member -> member.outageChecks().stream())
-                .anyMatch(check -> check.kind() == ClientCheck.Kind.WRITE);
-        return writesFail ? Reason.WRITES_FAILING : Reason.MEMBERS_FAILING;
+        return members.stream().anyMatch(ServiceEvidence::failsWrites) ? Reason.WRITES_FAILING : Reason.MEMBERS_FAILING;
+    }
+
+    /**
+     * Without a quorum, one silent member could serve alone. The others disprove that once an election has had its time: writes fail through each
+     * of them, or their Elector keeps holding elections.
+     */
+    private boolean survivorsLackPrimary() {
+        if (!plan.needsLeader()
+                || plan.needsQuorum()
+                || hasPrimary()
+                || cluster.claimants().stream().anyMatch(this::isCurrent)) {
+            return false;
+        }
+        ObservedMember last = cluster.lastLeader();
+        Instant silentSince = last == null ? null : last.failingSince();
+        List<ObservedMember> survivors =
+                members().stream().filter(this::isCurrent).toList();
+        if (silentSince == null || now.isBefore(silentSince.plus(plan.electionAllowance())) || survivors.isEmpty()) {
+            return false;
+        }
+        return survivors.stream().allMatch(ServiceEvidence::failsWrites)
+                || survivors.stream()
+                        .anyMatch(member -> member.signals().isTrue(Signal.ELECTOR)
+                                && member.signals().isFalse(Signal.HEARS_LEADER));
+    }
+
+    private static boolean failsWrites(ObservedMember member) {
+        return member.outageChecks().stream().anyMatch(check -> check.kind() == ClientCheck.Kind.WRITE);
     }
 
     /** Whether followers still hear a leader that does not respond to the agent, and fail the requests that they forward to it. */

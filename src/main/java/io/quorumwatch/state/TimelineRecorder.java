@@ -84,8 +84,13 @@ record TimelineRecorder(
         if (outage != null) {
             // A condition that returns within its recovery period keeps its first start.
             Instant since = outage.since().isBefore(reportedAt) ? now : outage.since();
-            Instant from = round != null && Condition.ROUND_STALL.isOf(outage) ? round : since;
-            return new TimelineRecorder(down(cluster, from, now, outage.condition()), onset, now, now, blackout);
+            Instant from = round != null && Condition.ROUND_STALL.isOf(outage)
+                    ? round
+                    : StalledChain.onset(cluster, outage, since);
+            ServiceTimeline next = StalledChain.isUnconfirmed(cluster, outage) && evidence != Evidence.FAILS
+                    ? timeline.with(new Period(Kind.UNSEEN, Instants.earlier(from, now), now, outage.condition(), null))
+                    : down(cluster, from, now, outage.condition());
+            return new TimelineRecorder(next, onset, now, now, blackout);
         }
         if (round != null && awaitsRound(cluster, evidence, now)) {
             return decided(down(cluster, round, now, "no-round"), now);
