@@ -91,6 +91,7 @@ public final class EventLog extends VerticleBase {
     private static final class Cluster {
         private final LookStory looks = new LookStory();
         private final VerdictLogger verdicts = new VerdictLogger();
+        private final ReadinessLogger readiness = new ReadinessLogger();
         private VerdictTable table = VerdictTable.EMPTY;
         private final List<MessageConsumer<?>> consumers;
 
@@ -104,6 +105,7 @@ public final class EventLog extends VerticleBase {
         private void look(ClusterState state) {
             log(looks.take(
                     state, condition -> table.state(condition, state.reading().member())));
+            log(readiness.entries(state));
         }
     }
 
