@@ -47,6 +47,7 @@ public final class FleetCoordinator extends VerticleBase {
     private final CheckpointTransfer checkpoints;
     private final WatchScheduler scheduler;
     private final JoinState join = new JoinState();
+    private final ReportAge reportAge = new ReportAge();
     private final Map<String, SharedCluster> clusters = new ConcurrentHashMap<>();
     private final Set<String> toVisit = ConcurrentHashMap.newKeySet();
     private final SharedMap<ClusterStatus> statuses = new SharedMap<>();
@@ -204,6 +205,7 @@ public final class FleetCoordinator extends VerticleBase {
             agents = live;
             clusters.values().forEach(SharedCluster::markChanged);
         }
+        checkReport(nanos);
         Instant now = clock.wall();
         for (String name : List.copyOf(toVisit)) {
             toVisit.remove(name);
@@ -225,11 +227,26 @@ public final class FleetCoordinator extends VerticleBase {
         checkpoints.copy(clusters);
     }
 
+    private void checkReport(long nanos) {
+        if (reportAge.update(monitor.reportedAt(), nanos - snapshot.nanos())) {
+            clusters.values().forEach(SharedCluster::markChanged);
+            if (reportAge.isStale()) {
+                logger.atWarn()
+                        .addKeyValue("reason", "the health aggregator has stalled")
+                        .log("fleet_opinions_withdrawn");
+            } else {
+                logger.atInfo().log("fleet_opinions_restored");
+            }
+        }
+    }
+
     /** A fault in one cluster must not stop the notifications of the others. */
     private void update(String name, SharedCluster cluster, Instant now, long nanos) {
         try {
             if (cluster.needsUpdate(nanos)) {
-                replicator.log().put(name, cluster.update(agents, replicator.entries(name), now, nanos));
+                replicator
+                        .log()
+                        .put(name, cluster.update(agents, replicator.entries(name), reportAge.isStale(), now, nanos));
                 show(name, cluster.isRemoved() ? null : cluster.status());
                 failing.remove(name);
             } else if (cluster.isExpired(nanos)) {

@@ -3,6 +3,7 @@ package io.quorumwatch.fleet;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,9 @@ public interface LocalMonitor {
     /** Returns null if the cluster is not watched. Changes must be reported to {@link FleetCoordinator#onLocalChange}. */
     @Nullable
     Observation observe(String cluster);
+
+    /** The time of the latest local health report. Observations are current only while it keeps changing. */
+    Instant reportedAt();
 
     /**
      * Watches exactly these clusters.

@@ -125,9 +125,14 @@ final class SharedCluster {
      *
      * @param live all live agents, including this one
      * @param entries the entries of the others
+     * @param stale whether the local evaluation has stalled, which withdraws this agent's opinion
      */
     ClusterEntry update(
-            Map<String, AgentStatus> live, SortedMap<String, ClusterEntry> entries, Instant now, long nanos) {
+            Map<String, AgentStatus> live,
+            SortedMap<String, ClusterEntry> entries,
+            boolean stale,
+            Instant now,
+            long nanos) {
         assign(live, entries, nanos);
         Map<String, Opinion> peers = new LinkedHashMap<>();
         entries.forEach((agent, entry) -> {
@@ -147,7 +152,7 @@ final class SharedCluster {
         }
         Watch watch = ownership.watch();
         if (watch != null) {
-            watch.observe(monitor.observe(name), peers.values(), incident.current(), now, nanos);
+            watch.observe(stale ? null : monitor.observe(name), peers.values(), incident.current(), now, nanos);
         }
         if (!joining && spec != null && (watch != null || !status(self).leaving())) {
             ownership.update(assignment.owners(), peers, incident.current(), now, nanos);

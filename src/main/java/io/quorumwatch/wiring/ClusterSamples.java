@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ final class ClusterSamples {
         ClusterSnapshot own = local.cluster(name);
         if (own != null) {
             ServiceTimeline timeline = own.state().timeline();
-            boolean disputed = timeline.isDown() && other != null && serves(other, now);
+            boolean disputed = timeline.isDown() && other != null && serves(other, now) && hasFreshScrapes(name, other);
             return new ClusterSample(
                     "", timeline.counted(), own.state(), disputed, isPlanned(name, now), incidents.open(name));
         }
@@ -121,6 +122,18 @@ final class ClusterSamples {
     private static boolean serves(FleetView.Watcher watcher, Instant now) {
         List<Period> periods = SummaryTimeline.decode(watcher.summary(), now);
         return !periods.isEmpty() && periods.get(periods.size() - 1).kind() == ServiceTimeline.Kind.SERVING;
+    }
+
+    /**
+     * A summary's last period has no end, however old the scrapes behind it are. Health does expire with them, and this agent counts as cut
+     * off only by scrapes that began after its own had failed.
+     */
+    private boolean hasFreshScrapes(String name, FleetView.Watcher peer) {
+        FleetSources sources = Objects.requireNonNull(fleet);
+        return peer.status().healthy()
+                || sources.watchers(name).stream()
+                        .anyMatch(own -> own.cutOff()
+                                && own.agent().equals(sources.transport().self()));
     }
 
     private boolean isPlanned(String name, Instant now) {

@@ -212,6 +212,11 @@ final class FleetAssembly {
         }
 
         @Override
+        public Instant reportedAt() {
+            return observer.localHealth().report().generatedAt();
+        }
+
+        @Override
         public Future<Void> watch(Set<String> clusters, List<ClusterMemory> seeds) {
             return OnContext.run(Objects.requireNonNull(context), () -> {
                 assigned = clusters;

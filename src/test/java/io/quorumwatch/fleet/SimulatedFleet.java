@@ -104,6 +104,7 @@ final class SimulatedFleet {
         boolean checkpointed;
         int observations;
         private boolean frozen;
+        private @Nullable Observation stalled;
         private final ObservedChanges changes = new ObservedChanges();
         private final HealthSnapshot local = new HealthSnapshot(time.wall());
         private final FleetHealth overlay;
@@ -130,6 +131,20 @@ final class SimulatedFleet {
         void freeze() {
             frozen = true;
             network.freeze(name);
+        }
+
+        /** Stops only the health aggregator, so that its last result stays. */
+        void stallAggregator() {
+            stalled = scrape(KV);
+        }
+
+        void resumeAggregator() {
+            stalled = null;
+        }
+
+        @Override
+        public Instant reportedAt() {
+            return stalled == null ? wall() : stalled.health().generatedAt();
         }
 
         void thaw() {
@@ -210,6 +225,9 @@ final class SimulatedFleet {
         }
 
         private @Nullable Observation scrape(String cluster) {
+            if (stalled != null) {
+                return stalled;
+            }
             Set<String> visible = new HashSet<>(faults);
             visible.addAll(ownFaults);
             ModelWatcher watcher = watchers.get(cluster);

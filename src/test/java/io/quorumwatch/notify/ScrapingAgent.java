@@ -233,4 +233,9 @@ final class ScrapingAgent implements LocalMonitor {
     public String toString() {
         return notifier.name;
     }
+
+    @Override
+    public Instant reportedAt() {
+        return world.time.wall();
+    }
 }
