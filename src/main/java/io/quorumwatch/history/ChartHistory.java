@@ -35,7 +35,7 @@ public final class ChartHistory {
     public void sample(Map<String, ClusterSnapshot> watched, Instant now) {
         if (step.equals(FINE_STEP)
                 && watched.values().stream()
-                                .mapToInt(cluster -> cluster.members().size())
+                                .mapToInt(cluster -> cluster.state().members().size())
                                 .sum()
                         > MAX_FINE_MEMBERS) {
             step = COARSE_STEP;

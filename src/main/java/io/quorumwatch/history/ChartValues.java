@@ -8,7 +8,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Chart;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.health.ClusterSnapshot;
-import io.quorumwatch.health.MemberSnapshot;
+import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.ObjDoubleConsumer;
@@ -20,8 +20,8 @@ record ChartValues(ClusterSnapshot cluster, Instant now, Duration step) {
     /** The member's latest reading, if that scrape succeeded and is recent. */
     @Nullable
     MemberReading reading(@Nullable String name) {
-        MemberSnapshot member = name == null ? null : cluster.members().get(name);
-        MemberReading last = member == null ? null : member.last();
+        ObservedMember member = name == null ? null : cluster.state().member(name);
+        MemberReading last = member == null ? null : member.latest();
         return last != null
                         && last.seen()
                         && !last.answeredAt().plus(cluster.freshFor()).isBefore(now)
@@ -43,10 +43,10 @@ record ChartValues(ClusterSnapshot cluster, Instant now, Duration step) {
     }
 
     private void signal(String signal, ObjDoubleConsumer<String> values) {
-        for (String member : cluster.members().keySet()) {
-            MemberReading reading = reading(member);
+        for (ObservedMember member : cluster.state().members()) {
+            MemberReading reading = reading(member.name());
             if (reading != null) {
-                values.accept(member, reading.signals().get(signal));
+                values.accept(member.name(), reading.signals().get(signal));
             }
         }
     }

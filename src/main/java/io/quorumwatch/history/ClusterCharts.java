@@ -44,7 +44,7 @@ final class ClusterCharts {
             Map<String, SampleRing> series = charts.computeIfAbsent(chart, unused -> new TreeMap<>());
             series.keySet()
                     .removeIf(name ->
-                            !name.equals(cluster.name()) && !cluster.members().containsKey(name));
+                            !name.equals(cluster.name()) && cluster.state().member(name) == null);
             values.read(chart, (name, value) -> {
                 if (!Double.isFinite(value)) {
                     return;

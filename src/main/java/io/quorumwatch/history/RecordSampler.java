@@ -101,16 +101,19 @@ public final class RecordSampler {
 
     /** The last seconds before a handover would otherwise never be shared. A renamed cluster's observation has moved with its record. */
     private void endObservationsWithout(Map<String, ClusterSample> samples) {
-        Map.copyOf(observations).forEach((cluster, builder) -> {
+        for (var entries = observations.entrySet().iterator(); entries.hasNext(); ) {
+            Map.Entry<String, ObservationBuilder> entry = entries.next();
+            String cluster = entry.getKey();
+            ObservationBuilder builder = entry.getValue();
             ClusterSample sample = samples.get(cluster);
             if (sample == null || !sample.source().equals(builder.source())) {
-                observations.remove(cluster);
+                entries.remove();
                 statuses.remove(cluster);
                 if (!records.record(cluster).observations().isEmpty()) {
                     records.add(cluster, builder.build());
                 }
             }
-        });
+        }
     }
 
     private void add(String cluster, ClusterSample sample, ObservedStatus status, Instant since, Instant now) {

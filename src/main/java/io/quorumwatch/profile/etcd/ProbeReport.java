@@ -197,6 +197,10 @@ record ProbeReport(
 
     /** Converts a decimal id of the gateway to the hexadecimal form that metrics and etcdctl use. */
     static @Nullable String id(String decimal) {
+        // Ids are absent in every probe of a metrics-only port, and an exception is expensive.
+        if (decimal.isEmpty()) {
+            return null;
+        }
         try {
             return Long.toHexString(Long.parseUnsignedLong(decimal));
         } catch (NumberFormatException notAnId) {
