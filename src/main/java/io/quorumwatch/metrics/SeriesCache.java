@@ -3,6 +3,7 @@ package io.quorumwatch.metrics;
 import io.prometheus.metrics.model.snapshots.DataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +46,10 @@ final class SeriesCache {
 
     private final Map<String, Group> groups = new HashMap<>();
     private final List<Series> all = new ArrayList<>();
+
+    /** Lets new series share their label values, many of which the caller builds for each sample. */
+    private final Map<String, String> newValues = new HashMap<>();
+
     private boolean sorted;
     private int scrape;
 
@@ -81,6 +86,7 @@ final class SeriesCache {
                         .subList(group.position, group.series.size())
                         .clear());
         all.removeIf(series -> series.scrape != scrape);
+        newValues.clear();
         if (!sorted) {
             all.sort(Comparator.comparing(series -> series.labels));
             sorted = true;
@@ -89,7 +95,9 @@ final class SeriesCache {
     }
 
     private Series create(String[] values) {
-        Series series = new Series(Labels.of(names, values));
+        String[] shared = new String[values.length];
+        Arrays.setAll(shared, i -> newValues.computeIfAbsent(values[i], value -> value));
+        Series series = new Series(Labels.of(names, shared));
         all.add(series);
         sorted = false;
         return series;
