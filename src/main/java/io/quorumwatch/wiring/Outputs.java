@@ -119,7 +119,16 @@ final class Outputs {
 
     /** In the order in which they start. */
     List<Deployable> verticles() {
-        return List.of(metrics, log, health, journal, activity, notifier, incidents, maintenance);
+        return List.of(
+                metrics,
+                log,
+                health,
+                journal,
+                activity,
+                notifier,
+                incidents,
+                maintenance,
+                new FaultWarmUp(clusterSnapshots, clock));
     }
 
     Future<Void> useReceivers(NotifySettings receivers) {
