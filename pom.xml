@@ -37,6 +37,7 @@
     <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.6.8</logback.version>
     <picocli.version>4.7.7</picocli.version>
+    <corretto-crypto.version>2.5.0</corretto-crypto.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <commonmark.version>0.33.0</commonmark.version>
     <hazelcast.version>5.7.0</hazelcast.version>
@@ -235,6 +236,23 @@
       <groupId>software.amazon.smithy</groupId>
       <artifactId>smithy-jmespath</artifactId>
       <version>${smithy.version}</version>
+    </dependency>
+    <!-- The executable loads one of these from the directory "native" beside it. -->
+    <dependency>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <version>${corretto-crypto.version}</version>
+      <classifier>linux-x86_64</classifier>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.cryptools</groupId>
+      <artifactId>AmazonCorrettoCryptoProvider</artifactId>
+      <version>${corretto-crypto.version}</version>
+      <classifier>linux-aarch_64</classifier>
+      <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <!-- For etcd's gRPC API. -->
     <dependency>
@@ -475,7 +493,7 @@
           <argLine>${test.options} -Dquorumwatch.offline=${settings.offline}</argLine>
           <systemPropertyVariables>
             <!-- The test processes verify the same classes. Doing so again costs each started agent half a second. -->
-            <quorumwatch.java-options>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</quorumwatch.java-options>
+            <quorumwatch.java-options>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dquorumwatch.skip-warm-up=true</quorumwatch.java-options>
             <quorumwatch.jar>${project.build.directory}/quorumwatch.jar</quorumwatch.jar>
             <quorumwatch.logs>${test.output}/test-logs</quorumwatch.logs>
             <quorumwatch.version>${project.version}</quorumwatch.version>
@@ -487,6 +505,25 @@
               <goal>integration-test</goal>
               <goal>verify</goal>
             </goals>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <version>3.11.0</version>
+        <executions>
+          <execution>
+            <id>native-crypto</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <includeGroupIds>software.amazon.cryptools</includeGroupIds>
+              <outputDirectory>${project.build.directory}/native</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -516,6 +553,11 @@
               <!-- A separate file, so that the Maven artifact stays the thin library jar. -->
               <outputFile>${project.build.directory}/${executable.name}.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <excludes>
+                  <exclude>software.amazon.cryptools:*</exclude>
+                </excludes>
+              </artifactSet>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
@@ -528,6 +570,8 @@
                     <Implementation-Title>quorumwatch</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                     <Multi-Release>true</Multi-Release>
+                    <!-- Java 24 and later would print a warning about the crypto provider into the JSON log. -->
+                    <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                   </manifestEntries>
                 </transformer>
               </transformers>
@@ -657,7 +701,6 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-dependency-plugin</artifactId>
-            <version>3.11.0</version>
             <executions>
               <execution>
                 <id>licenses-in-jars</id>
@@ -831,6 +874,15 @@
                       <mapper>
                         <type>perm</type>
                         <prefix>/usr/lib/systemd/system</prefix>
+                        <filemode>644</filemode>
+                      </mapper>
+                    </data>
+                    <data>
+                      <type>directory</type>
+                      <src>${project.build.directory}/native</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/quorumwatch/lib/native</prefix>
                         <filemode>644</filemode>
                       </mapper>
                     </data>

@@ -5,6 +5,7 @@ import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.ConfigWatcher;
 import io.quorumwatch.cli.agent.ListenOption;
 import io.quorumwatch.cli.agent.LogOptions;
+import io.quorumwatch.cli.agent.NativeCrypto;
 import io.quorumwatch.cli.agent.ReloadSignal;
 import io.quorumwatch.cli.check.ConfigWarning;
 import io.quorumwatch.cli.console.CommandFailure;
@@ -72,6 +73,7 @@ final class RunCommand implements Callable<Integer> {
 
         log.start(config.agent().id());
         ConfigWarning.log(config);
+        NativeCrypto.install();
         AgentRun run = new AgentRun();
         run.stopOnSignal(() -> {}, log::stop);
         Agent agent = run.start(config, profiles, List.of());

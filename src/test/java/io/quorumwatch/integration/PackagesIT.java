@@ -3,6 +3,7 @@ package io.quorumwatch.integration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.quorumwatch.cli.agent.NativeCrypto;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.HttpProbe;
@@ -68,6 +69,7 @@ class PackagesIT {
         try (FileSystem jar = FileSystems.newFileSystem(Programs.jar())) {
             assertThat(jar.getPath("META-INF/maven/io.netty/netty-common/pom.properties"))
                     .exists();
+            assertThat(jar.getPath("com/amazon")).doesNotExist();
             assertNotices(jar.getPath("META-INF/licenses"));
         }
     }
@@ -108,6 +110,12 @@ class PackagesIT {
     }
 
     private void assertServes(Path launcher) throws IOException {
+        assertThat(launcher.toRealPath()
+                        .resolveSibling("../lib/native")
+                        .toFile()
+                        .list())
+                .containsExactlyInAnyOrder(
+                        NativeCrypto.PROVIDER + "-linux-x86_64.jar", NativeCrypto.PROVIDER + "-linux-aarch_64.jar");
         List<String> command = new ArrayList<>();
         if (Files.getAttribute(directory, "unix:uid").equals(0)) {
             command.addAll(List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups"));
