@@ -1,151 +1,108 @@
 package io.quorumwatch.measure;
 
-import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.FreePorts;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What 6,000 healthy members at 10 s cost. The programs run in turn: the agent, the agent as a fleet of one, Prometheus without rules, and the
- * release whose launcher {@code BENCHMARK_BASELINE} names.
+ * Mock members at 10 s. The programs run in turn: the agent with its {@link Callers}, Prometheus, and for {@link #PLAIN} the release whose
+ * launcher {@code BENCHMARK_BASELINE} names.
+ *
+ * @param minutes how long the agent runs once it is ready; each minute is reported
  */
-final class CostMeasure implements Measure {
+record CostMeasure(String name, int clusters, int minutes) implements Measure.Incremental {
+
+    static final CostMeasure PLAIN = new CostMeasure("cost", 2_000, 10);
+    static final CostMeasure TLS = new CostMeasure("cost-tls", 300, 3);
+
+    /** One member of every tenth cluster refuses connections. */
+    static final CostMeasure FAULTS = new CostMeasure("cost-faults", 2_000, 3);
+
+    /** The agent is a fleet of one. */
+    static final CostMeasure FLEET = new CostMeasure("cost-fleet", 2_000, 3);
 
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** The first export falls into the warm-up. The window contains one more, from which the scrapes are counted. */
-    private static final Duration EXPORT_INTERVAL = Duration.ofSeconds(60);
-
-    private record Run(double startSeconds, double millisPerScrape, double megabytes) {}
+    /** Compiling has mostly ended by then. Both releases are compared at this age. */
+    private static final int BASELINE_MINUTES = 3;
 
     @Override
-    public String name() {
-        return "cost";
-    }
-
-    @Override
-    public List<Row> rows(Effort effort) {
-        Duration window = effort.pick(Duration.ofSeconds(40), INTERVAL);
-        List<Row> rows = new ArrayList<>();
-        try (ManyTargets targets = ManyTargets.startSmall(ManyTargets.scaled(effort.pick(2_000, 20)))) {
-            String configuration = targets.configuration(INTERVAL);
-            warmUp(configuration, effort.pick(Duration.ofSeconds(20), Duration.ZERO));
-            Run single = run("Agent", new MeasuredAgent(configuration), targets, window, rows);
-            Run fleet = run("Fleet of one", new MeasuredAgent(configuration + fleetOfOne()), targets, window, rows);
-            double prometheus = LargeFleetMeasure.measurePrometheus(
-                            targets, effort.pick(Duration.ofSeconds(30), INTERVAL), rows)
-                    .millisPerScrape();
-            rows.add(ratio(
-                    "CPU per scrape against Prometheus without rules", single.millisPerScrape(), prometheus, "ms", 1));
-            rows.add(ratio(
-                    "CPU per scrape in a fleet against a single agent",
-                    fleet.millisPerScrape(),
-                    single.millisPerScrape(),
-                    "ms",
-                    1.2));
-            if (baseline() != null) {
-                Run old = run("Baseline", new MeasuredAgent(configuration, baseline()), targets, window, rows);
-                rows.add(ratio("Resident memory against the baseline", single.megabytes(), old.megabytes(), "MB", 0.6));
-                rows.add(ratio(
-                        "Launch until ready against the baseline",
-                        single.startSeconds(),
-                        old.startSeconds(),
-                        "s",
-                        0.5));
+    public void report(Effort effort, Consumer<Row> rows) {
+        try (Certificates tls = equals(TLS) ? new Certificates() : null;
+                ManyTargets targets = ManyTargets.startSmall(ManyTargets.scaled(effort.pick(clusters, 10)), tls)) {
+            Workload workload = new Workload(targets.addresses(), INTERVAL, tls);
+            List<Cost> agent = measureAgent(null, workload, targets, effort, rows);
+            compareWithPrometheus(agent.get(agent.size() - 1), workload, effort, rows);
+            String launcher = System.getenv("BENCHMARK_BASELINE");
+            if (launcher != null && equals(PLAIN)) {
+                List<Cost> baseline = measureAgent(Path.of(launcher), workload, targets, effort, rows);
+                int last = baseline.size() - 1;
+                rows.accept(agent.get(last).against(baseline.get(last), 0.8));
             }
         }
-        return rows;
     }
 
-    /** The mocks share the CPUs, and are slow until their code is compiled. That would count against the first program. */
-    private static void warmUp(String configuration, Duration duration) {
-        try (MeasuredAgent agent = new MeasuredAgent(configuration)) {
-            agent.awaitReady();
-            Passage.of(duration);
+    private List<Cost> measureAgent(
+            @Nullable Path baseline, Workload workload, ManyTargets targets, Effort effort, Consumer<Row> rows) {
+        String program = baseline == null ? "Agent" : "Baseline";
+        Duration window = effort.pick(Duration.ofMinutes(1), Callers.SCRAPE_INTERVAL.plus(INTERVAL));
+        int windows = effort.pick(baseline == null ? minutes : BASELINE_MINUTES, 1);
+        List<Cost> costs = new ArrayList<>();
+        try (MeasuredAgent agent =
+                new MeasuredAgent(workload.configuration() + (equals(FLEET) ? fleetOfOne() : ""), baseline)) {
+            rows.accept(Row.forComparison(
+                    program + ": launch until ready", agent.timeToReady().toSeconds() + " s", agent.cryptography()));
+            int stopped = equals(FAULTS) ? targets.stopSome() : 0;
+            try (Callers callers = new Callers(agent)) {
+                var unused = targets.gaps();
+                for (int minute = 1; minute <= windows; minute++) {
+                    Cost cost = new Cost(
+                            program + ", minute " + minute,
+                            ResourceUsage.measure(agent.process().pid(), window),
+                            targets.gaps().path("count").asDouble(),
+                            window);
+                    costs.add(cost);
+                    rows.accept(cost.row(workload));
+                }
+                callers.rows(program).forEach(rows);
+                long incidents = agent.incidentsOpened();
+                rows.accept(Row.withGoal(
+                        program + ": incidents",
+                        Long.toString(incidents),
+                        Integer.toString(stopped),
+                        incidents == stopped,
+                        "since the launch"));
+                rows.accept(agent.heap(program));
+                if (baseline == null) {
+                    rows.accept(callers.responseTime("full", 3));
+                    rows.accept(callers.responseTime("basic", 1));
+                }
+            }
         }
+        return costs;
     }
 
-    private static @Nullable Path baseline() {
-        String launcher = System.getenv("BENCHMARK_BASELINE");
-        return launcher == null ? null : Path.of(launcher);
+    /** At 6,000 members, the rules and the exporter would need more than two CPUs, so only {@link #TLS} has them. */
+    private void compareWithPrometheus(Cost agent, Workload workload, Effort effort, Consumer<Row> rows) {
+        PrometheusPeer prometheus = new PrometheusPeer(
+                workload, INTERVAL.multipliedBy(effort.pick(4, 1)), INTERVAL.multipliedBy(effort.pick(3, 1)));
+        CompletableFuture<Cost> alone = PrometheusPeer.meanwhile(prometheus::alone);
+        if (equals(TLS)) {
+            Cost probing = prometheus.withRulesAndExporter();
+            rows.accept(probing.row(workload));
+            rows.accept(agent.against(probing, 1));
+        }
+        rows.accept(alone.join().row(workload));
     }
 
     private static String fleetOfOne() {
         List<Integer> ports = FreePorts.takeStable(2);
         return "fleet: {listen: '127.0.0.1:%1$d', peers: ['127.0.0.1:%1$d'], event-bus: {listen: '127.0.0.1:%2$d'}}\n"
                 .formatted(ports.get(0), ports.get(1));
-    }
-
-    private static Run run(String name, MeasuredAgent agent, ManyTargets targets, Duration window, List<Row> rows) {
-        try (agent) {
-            double start = agent.timeToReady().toMillis() / 1000.0;
-            MeasuredAgent.Window result = agent.measure(window, window, EXPORT_INTERVAL);
-            Run run = new Run(start, result.millisPerScrape(), result.usage().peakMegabytes());
-            long incidents = agent.incidentsOpened();
-            rows.add(Row.withGoal(
-                    name,
-                    "%.2f ms per scrape, %.0f MB resident, %.0f MB live, ready after %.0f s"
-                            .formatted(run.millisPerScrape(), run.megabytes(), agent.liveMegabytes(), start),
-                    "all up, no incident",
-                    result.membersUp() == targets.size() && incidents == 0,
-                    "%d members up, %d incidents; %d scrapes in %d s; load average %.1f"
-                            .formatted(
-                                    result.membersUp(),
-                                    incidents,
-                                    result.scrapes(),
-                                    window.toSeconds(),
-                                    result.usage().load())));
-            return run;
-        }
-    }
-
-    private static Row ratio(String measure, double ours, double theirs, String unit, double target) {
-        return Row.ratio(measure, ours / theirs, target, "%.2f / %.2f %s".formatted(ours, theirs, unit), "same run");
-    }
-
-    /** One real etcd cluster, where fixed costs dominate. The agent and the baseline run at the same time. */
-    static final class ThreeMembers implements Measure {
-
-        @Override
-        public String name() {
-            return "cost-three-members";
-        }
-
-        @Override
-        public List<Row> rows(Effort effort) {
-            if (baseline() == null) {
-                return List.of(Row.forComparison(name(), "skipped", "BENCHMARK_BASELINE is not set"));
-            }
-            Duration window = effort.pick(Duration.ofMinutes(1), INTERVAL);
-            try (EtcdCluster etcd = EtcdCluster.start(3);
-                    MeasuredAgent agent = new MeasuredAgent(etcd.configuration("kv"));
-                    MeasuredAgent old = new MeasuredAgent(etcd.configuration("kv"), baseline())) {
-                CompletableFuture<ResourceUsage> theirs = CompletableFuture.supplyAsync(() -> usage(old, window));
-                ResourceUsage ours = usage(agent, window);
-                return List.of(
-                        ratio(
-                                "CPU for three members against the baseline",
-                                ours.cpuSeconds(),
-                                theirs.join().cpuSeconds(),
-                                "s",
-                                1),
-                        ratio(
-                                "Resident memory for three members against the baseline",
-                                ours.peakMegabytes(),
-                                theirs.join().peakMegabytes(),
-                                "MB",
-                                1));
-            }
-        }
-
-        private static ResourceUsage usage(MeasuredAgent agent, Duration window) {
-            agent.awaitReady();
-            return agent.measure(window, window, PrometheusMeasure.EXPORT_INTERVAL)
-                    .usage();
-        }
     }
 }

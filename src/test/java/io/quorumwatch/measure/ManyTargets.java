@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Mock etcd clusters of three members, each member on its own port, served by {@link PageServer} processes. */
 final class ManyTargets implements AutoCloseable {
@@ -37,27 +38,34 @@ final class ManyTargets implements AutoCloseable {
 
     /** Starts the clusters. Every {@code hangingEvery}th member never responds; 0 for none. */
     static ManyTargets start(int clusters, int hangingEvery) {
-        return start(clusters, hangingEvery, line -> true);
+        return start(clusters, hangingEvery, line -> true, null);
     }
 
     /** Starts clusters whose responses lack comments, Go runtime metrics, debugging histograms and unused gRPC series (18 kB). */
     static ManyTargets startSmall(int clusters) {
+        return startSmall(clusters, null);
+    }
+
+    /** The same with mutual TLS, unless that is null. */
+    static ManyTargets startSmall(int clusters, @Nullable Certificates tls) {
         return start(
                 clusters,
                 0,
                 Pattern.compile("^(#|go_|grpc_.* 0$|etcd_debugging.*_bucket)")
                         .asPredicate()
-                        .negate());
+                        .negate(),
+                tls);
     }
 
-    private static ManyTargets start(int clusters, int hangingEvery, Predicate<String> keptLines) {
+    private static ManyTargets start(
+            int clusters, int hangingEvery, Predicate<String> keptLines, @Nullable Certificates tls) {
         ManyTargets targets = new ManyTargets();
         try {
             Path page = targets.files.write(
                     "metrics.prom",
                     Files.readAllLines(PAGE).stream().filter(keptLines).collect(Collectors.joining("\n", "", "\n")));
             for (int first = 0; first < clusters; first += CLUSTERS_PER_SERVER) {
-                targets.serve(page, first, Math.min(CLUSTERS_PER_SERVER, clusters - first), hangingEvery);
+                targets.serve(page, first, Math.min(CLUSTERS_PER_SERVER, clusters - first), hangingEvery, tls);
             }
             return targets;
         } catch (IOException | RuntimeException | AssertionError e) {
@@ -66,9 +74,14 @@ final class ManyTargets implements AutoCloseable {
         }
     }
 
-    private void serve(Path page, int first, int clusters, int hangingEvery) {
-        ChildProcess server =
-                JavaProgram.start(PageServer.class, page, clusters * EtcdPage.MEMBERS, hangingEvery, first);
+    private void serve(Path page, int first, int clusters, int hangingEvery, @Nullable Certificates tls) {
+        ChildProcess server = JavaProgram.start(
+                PageServer.class,
+                page,
+                clusters * EtcdPage.MEMBERS,
+                hangingEvery,
+                first,
+                tls == null ? "" : tls.file(""));
         servers.add(server);
         List<String> listening = Stream.of(
                         server.awaitLine("its ports", Duration.ofMinutes(3), line -> line.startsWith("ports: "))
@@ -94,16 +107,9 @@ final class ManyTargets implements AutoCloseable {
     }
 
     String configuration(Duration interval) {
-        StringBuilder text = new StringBuilder(HEADER);
-        for (int cluster = 0; cluster < size() / EtcdPage.MEMBERS; cluster++) {
-            text.append("  - name: cluster-%d%n    profile: etcd%n    poll-every: %ds%n    members:%n"
-                    .formatted(cluster, interval.toSeconds()));
-            for (int place = 0; place < EtcdPage.MEMBERS; place++) {
-                text.append("      - {name: member-%d, metrics: 'http://%s/metrics'}%n"
-                        .formatted(place, addresses.get(EtcdPage.MEMBERS * cluster + place)));
-            }
-        }
-        return text.toString();
+        return new Workload(addresses, interval, null)
+                .configuration()
+                .replace("journal-directory: journal", "journal-directory: none");
     }
 
     /** Writes a file_sd file per cluster and returns a configuration that uses them, with a scrape interval of ten seconds. */
@@ -135,15 +141,6 @@ final class ManyTargets implements AutoCloseable {
         return statistics.stream()
                 .mapToInt(server -> Integer.parseInt(server.get("/stop").body()))
                 .sum();
-    }
-
-    /** Ends the fault of {@link #stopSome}. */
-    void startAll() {
-        for (HttpProbe server : statistics) {
-            if (server.get("/start").status() != 200) {
-                throw new IllegalStateException("a stopped member's port was taken");
-            }
-        }
     }
 
     @Override

@@ -21,13 +21,19 @@ import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The packaged agent, with timeouts that suit a large fleet. It honours {@code QUORUMWATCH_JAVA_OPTIONS}, for profiling. */
 final class MeasuredAgent implements AutoCloseable {
 
     static final Duration TIMEOUT = Duration.ofMinutes(10);
+
+    private static final String GC_LOG = "-Xlog:gc:file=gc.log";
+    private static final Pattern COLLECTION = Pattern.compile("(\\d+)M->(\\d+)M\\(\\d+M\\) (\\d+)");
 
     private final WorkDirectory files = WorkDirectory.create("measured");
     private final ScheduledExecutorService scraper = Executors.newSingleThreadScheduledExecutor();
@@ -46,12 +52,12 @@ final class MeasuredAgent implements AutoCloseable {
         process = launcher == null
                 ? AgentProcess.command(
                         files.path(),
-                        System.getenv().getOrDefault("QUORUMWATCH_JAVA_OPTIONS", ""),
+                        GC_LOG + " " + System.getenv().getOrDefault("QUORUMWATCH_JAVA_OPTIONS", ""),
                         List.of("run", "--config", file))
                 : ChildProcess.start(
                         "baseline",
                         files.path(),
-                        Map.of("JAVA_HOME", System.getProperty("java.home")),
+                        Map.of("JAVA_HOME", System.getProperty("java.home"), "QUORUMWATCH_JAVA_OPTIONS", GC_LOG),
                         List.of(launcher.toAbsolutePath().toString(), "run", "--config", file));
         try {
             String started = awaitLine("agent_started", line -> line.contains("agent_started"));
@@ -165,16 +171,27 @@ final class MeasuredAgent implements AutoCloseable {
         }
     }
 
-    /** The total of a {@linkplain #saveHeapHistogram histogram}; NaN without a JDK. */
-    double liveMegabytes() {
-        Path histogram = files.write("heap.txt", "");
-        saveHeapHistogram(histogram);
+    String cryptography() {
+        return process.output().stream().anyMatch(line -> line.contains("native_crypto_loaded"))
+                ? "native cryptography"
+                : "the JDK's cryptography";
+    }
+
+    /** The peak heap and the longest collection since the launch. */
+    Row heap(String program) {
         try {
-            return Files.readAllLines(histogram).stream()
-                    .filter(line -> line.startsWith("Total"))
-                    .mapToDouble(line -> Long.parseLong(line.substring(line.lastIndexOf(' ') + 1)) / 1e6)
-                    .findFirst()
-                    .orElse(Double.NaN);
+            List<MatchResult> collections = COLLECTION
+                    .matcher(Files.readString(files.path().resolve("gc.log")))
+                    .results()
+                    .toList();
+            IntUnaryOperator peak = group -> collections.stream()
+                    .mapToInt(each -> Integer.parseInt(each.group(group)))
+                    .max()
+                    .orElse(0);
+            return Row.forComparison(
+                    program + ": peak heap",
+                    "%d MiB before a collection, %d MiB after".formatted(peak.applyAsInt(1), peak.applyAsInt(2)),
+                    "longest pause %d ms".formatted(peak.applyAsInt(3)));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

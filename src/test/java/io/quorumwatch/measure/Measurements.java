@@ -4,6 +4,7 @@ import io.quorumwatch.log.Logging;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 
 /**
  * Measures and prints the table. Arguments: {@code --quick} to measure for a short time only, and the names of measures, all when
@@ -14,12 +15,15 @@ final class Measurements {
     private static final List<Measure> ALL = List.of(
             new DetectionMeasure(),
             new HealthyMeasure(),
-            new ThreeMembersMeasure(),
+            new ThreeMembersMeasure("three-members", false),
+            new ThreeMembersMeasure("three-members-tls", true),
+            new ThrottledMeasure(),
             new PrometheusMeasure("prometheus", clusters -> ManyTargets.start(clusters, 0), 0.25, 0.33),
             new PrometheusMeasure("prometheus-small", ManyTargets::startSmall, 0.7, 0.96),
-            new LargeFleetMeasure(),
-            new CostMeasure(),
-            new CostMeasure.ThreeMembers(),
+            CostMeasure.PLAIN,
+            CostMeasure.TLS,
+            CostMeasure.FAULTS,
+            CostMeasure.FLEET,
             new ScaleMeasure(),
             new ScaleMeasure.Brief(),
             new DiscoveryMeasure(),
@@ -47,10 +51,10 @@ final class Measurements {
         for (Measure measure : ALL) {
             if (wanted.isEmpty() || wanted.contains(measure.name())) {
                 System.err.println("Running " + measure.name());
-                for (Row row : rows(measure, effort)) {
+                run(measure, effort, row -> {
                     System.out.println(row.markdown());
                     rows.add(row);
-                }
+                });
             }
         }
 
@@ -58,13 +62,13 @@ final class Measurements {
     }
 
     /** A measure that breaks costs its own row, not the table. */
-    private static List<Row> rows(Measure measure, Measure.Effort effort) {
+    private static void run(Measure measure, Measure.Effort effort, Consumer<Row> rows) {
         try {
-            return measure.rows(effort);
+            measure.report(effort, rows);
         } catch (RuntimeException | AssertionError e) {
             e.printStackTrace();
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            return List.of(Row.withGoal(measure.name(), "not measured", "", false, why));
+            rows.accept(Row.withGoal(measure.name(), "not measured", "", false, why));
         }
     }
 }

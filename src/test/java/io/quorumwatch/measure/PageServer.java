@@ -1,25 +1,30 @@
 package io.quorumwatch.measure;
 
+import io.quorumwatch.cli.agent.NativeCrypto;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Stands for many etcd clusters of three: a port for each member, each with a whole page. Some members hang: they accept, read the
  * request and never answer.
  *
- * <p>Arguments: file of the page, number of members, N if every Nth member hangs (else 0), index of the first cluster.
+ * <p>Arguments: file of the page, number of members, N if every Nth member hangs (else 0), index of the first cluster, directory of the
+ * {@link Certificates} (empty without TLS).
  * It prints its ports in one line, that of
  * {@code /gaps} first: how far the time between two requests of one member was from a second, of the members that answer.
- * On the same port, {@code /stop} closes the port of one follower in every tenth cluster, and {@code /start} opens them again.
+ * On the same port, {@code /stop} closes the port of one follower in every tenth cluster.
  */
 final class PageServer {
 
@@ -30,7 +35,7 @@ final class PageServer {
 
     private static final int CLUSTERS_PER_FAULT = 10;
 
-    private final List<Stoppable> stoppable = new ArrayList<>();
+    private final List<HttpServer> stoppable = new ArrayList<>();
     private final List<Double> deviations = new ArrayList<>();
     private final long startedNanos = System.nanoTime();
     private final EtcdPage page;
@@ -45,21 +50,22 @@ final class PageServer {
         int members = Integer.parseInt(arguments[1]);
         int hangingEvery = Integer.parseInt(arguments[2]);
         int firstCluster = Integer.parseInt(arguments[3]);
+        HttpServerOptions options = arguments[4].isEmpty() ? new HttpServerOptions() : mutualTls(arguments[4]);
         Vertx vertx = Vertx.vertx();
         // All on one event loop: it is quick enough, and the gaps need no lock.
         vertx.deployVerticle(context -> {
                     List<Future<HttpServer>> servers = new ArrayList<>();
-                    servers.add(listen(vertx, pages::control));
+                    servers.add(listen(vertx, new HttpServerOptions(), pages::control));
                     for (int index = 0; index < members; index++) {
                         boolean hangs = hangingEvery > 0 && index % hangingEvery == hangingEvery - 1;
                         int cluster = firstCluster + index / EtcdPage.MEMBERS;
                         Future<HttpServer> server = listen(
                                 vertx,
+                                options,
                                 hangs ? request -> {} : pages.new Member(cluster, index % EtcdPage.MEMBERS)::answer);
                         servers.add(
                                 cluster % CLUSTERS_PER_FAULT == 0 && index % EtcdPage.MEMBERS == EtcdPage.MEMBERS - 1
-                                        ? server.onSuccess(
-                                                started -> pages.stoppable.add(new Stoppable(vertx, started)))
+                                        ? server.onSuccess(pages.stoppable::add)
                                         : server);
                     }
                     return Future.all(servers).onSuccess(all -> {
@@ -75,47 +81,32 @@ final class PageServer {
                 });
     }
 
-    private static Future<HttpServer> listen(Vertx vertx, io.vertx.core.Handler<HttpServerRequest> handler) {
-        return vertx.createHttpServer().requestHandler(handler).listen(0, "127.0.0.1");
+    private static HttpServerOptions mutualTls(String directory) {
+        // The mocks would share a ticket key, which real members do not.
+        System.setProperty("jdk.tls.server.enableSessionTicketExtension", "false");
+        NativeCrypto.install();
+        return new HttpServerOptions()
+                .setSsl(true)
+                .setClientAuth(ClientAuth.REQUIRED)
+                .setTrustOptions(new PemTrustOptions().addCertPath(directory + "/ca.crt"))
+                .setKeyCertOptions(new PemKeyCertOptions()
+                        .setCertPath(directory + "/server.crt")
+                        .setKeyPath(directory + "/server.key"));
+    }
+
+    private static Future<HttpServer> listen(
+            Vertx vertx, HttpServerOptions options, io.vertx.core.Handler<HttpServerRequest> handler) {
+        return vertx.createHttpServer(options).requestHandler(handler).listen(0, "127.0.0.1");
     }
 
     private void control(HttpServerRequest request) {
-        switch (String.valueOf(request.path())) {
-            case "/stop" -> forEachStoppable(request, Stoppable::stop);
-            case "/start" -> forEachStoppable(request, Stoppable::start);
-            default -> gaps(request);
-        }
-    }
-
-    private void forEachStoppable(HttpServerRequest request, Function<Stoppable, Future<?>> action) {
-        Future.all(stoppable.stream().map(action).toList())
-                .onComplete(done -> request.response()
-                        .setStatusCode(done.succeeded() ? 200 : 500)
-                        .end(Integer.toString(stoppable.size())));
-    }
-
-    /** A member's server, which can be started again on the same port. */
-    private static final class Stoppable {
-
-        private final Vertx vertx;
-        private final int port;
-        private final io.vertx.core.Handler<HttpServerRequest> handler;
-        private HttpServer server;
-
-        private Stoppable(Vertx vertx, HttpServer server) {
-            this.vertx = vertx;
-            this.server = server;
-            port = server.actualPort();
-            handler = server.requestHandler();
-        }
-
-        private Future<?> stop() {
-            return server.close();
-        }
-
-        private Future<?> start() {
-            server = vertx.createHttpServer().requestHandler(handler);
-            return server.listen(port, "127.0.0.1");
+        if ("/stop".equals(request.path())) {
+            Future.all(stoppable.stream().map(HttpServer::close).toList())
+                    .onComplete(done -> request.response()
+                            .setStatusCode(done.succeeded() ? 200 : 500)
+                            .end(Integer.toString(stoppable.size())));
+        } else {
+            gaps(request);
         }
     }
 

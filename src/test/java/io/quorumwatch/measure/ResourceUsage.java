@@ -27,6 +27,11 @@ record ResourceUsage(double cpuSeconds, double peakMegabytes, double load) {
         return new ResourceUsage(last.cpuSeconds() - first.cpuSeconds(), peak, load.getAverage());
     }
 
+    /** Of two processes during the same window. */
+    ResourceUsage plus(ResourceUsage other) {
+        return new ResourceUsage(cpuSeconds + other.cpuSeconds, peakMegabytes + other.peakMegabytes, load);
+    }
+
     double millisPer(double scrapes) {
         return 1000 * cpuSeconds / scrapes;
     }

@@ -1,73 +1,69 @@
 package io.quorumwatch.measure;
 
 import io.quorumwatch.testing.process.EtcdCluster;
-import io.quorumwatch.testing.process.PrometheusServer;
+import io.quorumwatch.testing.process.FreePorts;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** CPU and resident memory for one real etcd cluster, where fixed costs dominate. The agent and Prometheus run at the same time. */
-final class ThreeMembersMeasure implements Measure {
-
-    private static final int MEMBERS = 3;
-
-    @Override
-    public String name() {
-        return "three-members";
-    }
+/** One real etcd cluster at 1 s, where fixed costs dominate. The agent with its {@link Callers} and both kinds of Prometheus run side by side. */
+record ThreeMembersMeasure(String name, boolean mutualTls) implements Measure.Incremental {
 
     @Override
-    public List<Row> rows(Effort effort) {
-        Duration warmUp = effort.pick(Duration.ofSeconds(210), Duration.ofSeconds(15));
-        Duration window = effort.pick(Duration.ofMinutes(1), Duration.ofSeconds(15));
-        try (EtcdCluster etcd = EtcdCluster.start(MEMBERS);
-                PrometheusServer prometheus = PrometheusServer.startOn(
-                        etcd.members().stream()
-                                .map(member -> member.metrics().getAuthority())
-                                .toList(),
-                        PrometheusMeasure.familiesRead());
-                MeasuredAgent agent = new MeasuredAgent(etcd.configuration("kv"))) {
-            CompletableFuture<ResourceUsage> theirs = CompletableFuture.supplyAsync(() -> {
-                Passage.of(warmUp);
-                return ResourceUsage.measure(prometheus.pid(), window);
-            });
-            MeasuredAgent.Window ours = agent.measure(warmUp, window, PrometheusMeasure.EXPORT_INTERVAL);
-            return compare(ours, theirs.join(), prometheus, warmUp, window);
+    public void report(Effort effort, Consumer<Row> rows) {
+        List<String> secure = FreePorts.takeStable(EtcdPage.MEMBERS).stream()
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
+        Iterator<String> next = secure.iterator();
+        try (Certificates tls = mutualTls ? new Certificates() : null;
+                EtcdCluster etcd = EtcdCluster.start(
+                        EtcdPage.MEMBERS, member -> tls == null ? List.of() : tlsFlags(member, next.next(), tls))) {
+            List<String> plain = etcd.members().stream()
+                    .map(member -> member.clients().getAuthority())
+                    .toList();
+            compare(new Workload(mutualTls ? secure : plain, Duration.ofSeconds(1), tls), effort, rows);
         }
     }
 
-    private static List<Row> compare(
-            MeasuredAgent.Window ours,
-            ResourceUsage theirs,
-            PrometheusServer prometheus,
-            Duration warmUp,
-            Duration window) {
-        long seconds = window.toSeconds();
-        double succeeded = prometheus.query("sum_over_time(up[" + seconds + "s])").values().stream()
-                .mapToDouble(Double::doubleValue)
-                .sum();
-        double completed = Math.min(succeeded, (double) (ours.scrapes() - ours.failedScrapes())) / (MEMBERS * seconds);
-        ResourceUsage usage = ours.usage();
+    /** The plain port stays, for finding the leader. */
+    private static List<String> tlsFlags(EtcdCluster.Member member, String address, Certificates tls) {
         return List.of(
-                Row.withGoal(
-                        "Comparison with Prometheus is valid",
-                        "%.1f%% of scheduled scrapes".formatted(100 * completed),
-                        "≥ 99%",
-                        completed >= PrometheusMeasure.MIN_COMPLETED,
-                        "otherwise the next two rows are void; load average %.1f".formatted(usage.load())),
-                Row.ratio(
-                        "CPU against Prometheus",
-                        usage.cpuSeconds() / theirs.cpuSeconds(),
-                        1.0,
-                        "%.2f / %.2f%% of a CPU"
-                                .formatted(100 * usage.cpuSeconds() / seconds, 100 * theirs.cpuSeconds() / seconds),
-                        "three real etcd members at 1 s for %d s, from %d s after the start"
-                                .formatted(seconds, warmUp.toSeconds())),
-                Row.ratio(
-                        "Resident memory against Prometheus",
-                        usage.peakMegabytes() / theirs.peakMegabytes(),
-                        1.5,
-                        "%.0f / %.0f MB".formatted(usage.peakMegabytes(), theirs.peakMegabytes()),
-                        "peak, same run"));
+                "--listen-client-urls=" + member.clients() + ",https://" + address,
+                "--client-cert-auth",
+                "--trusted-ca-file=" + tls.file("ca.crt"),
+                "--cert-file=" + tls.file("server.crt"),
+                "--key-file=" + tls.file("server.key"));
+    }
+
+    private static void compare(Workload workload, Effort effort, Consumer<Row> rows) {
+        Duration warmUp = effort.pick(Duration.ofSeconds(180), Duration.ofSeconds(20));
+        Duration window = effort.pick(Duration.ofMinutes(1), Duration.ofSeconds(20));
+        try (MeasuredAgent agent = new MeasuredAgent(workload.configuration())) {
+            rows.accept(Row.forComparison(
+                    "Agent: launch until ready", agent.timeToReady().toSeconds() + " s", agent.cryptography()));
+            PrometheusPeer prometheus = new PrometheusPeer(workload, warmUp, window);
+            CompletableFuture<Cost> alone = PrometheusPeer.meanwhile(prometheus::alone);
+            CompletableFuture<Cost> probing = PrometheusPeer.meanwhile(prometheus::withRulesAndExporter);
+            try (Callers callers = new Callers(agent)) {
+                Passage.of(warmUp);
+                double before = scrapes(agent);
+                Cost ours = new Cost(
+                        "Agent", ResourceUsage.measure(agent.process().pid(), window), scrapes(agent) - before, window);
+                Stream.of(ours, alone.join(), probing.join())
+                        .map(cost -> cost.row(workload))
+                        .forEach(rows);
+                rows.accept(ours.against(alone.join(), 1.3));
+                callers.rows("Agent").forEach(rows);
+            }
+        }
+    }
+
+    private static double scrapes(MeasuredAgent agent) {
+        return AgentFigures.of(agent.http(), agent.process().pid())
+                .sum("quorumwatch_scrapes_total", Map.of("result", "ok"));
     }
 }

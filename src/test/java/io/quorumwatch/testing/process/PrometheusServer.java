@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /** A real Prometheus server that scrapes the given addresses every second. */
 public final class PrometheusServer implements AutoCloseable {
@@ -41,7 +42,13 @@ public final class PrometheusServer implements AutoCloseable {
 
     /** Starts it with one job for all targets, which are hosts with ports, and returns when it is ready. */
     public static PrometheusServer startOn(List<String> targets, String keptSeries) {
-        return startOnClusters(List.of(targets), keptSeries, Duration.ofSeconds(1), List.of());
+        return startOnClusters(List.of(targets), keptSeries, Duration.ofSeconds(1), List.of(), null);
+    }
+
+    /** Starts it with one target, all of whose series it stores. */
+    public static PrometheusServer startOn(URI target, Duration interval) {
+        return launch("scrape_configs: [{job_name: agent, scrape_interval: %ds, static_configs: [{targets: ['%s']}]}]"
+                .formatted(interval.toSeconds(), target.getAuthority()));
     }
 
     /** Like {@link #startOn}, with a label {@code cluster} for each list of targets, and rule files that it evaluates at the same interval. */
@@ -50,6 +57,7 @@ public final class PrometheusServer implements AutoCloseable {
             String keptSeries,
             Duration interval,
             List<Path> rules,
+            @Nullable JsonObject tls,
             JsonObject... otherJobs) {
         String seconds = interval.toSeconds() + "s";
         List<JsonObject> groups = IntStream.range(0, clusters.size())
@@ -57,8 +65,9 @@ public final class PrometheusServer implements AutoCloseable {
                 .toList();
         JsonObject keep = JsonObject.of("source_labels", List.of("__name__"), "action", "keep", "regex", keptSeries);
         List<JsonObject> jobs = new ArrayList<>(List.of(otherJobs));
-        jobs.add(JsonObject.of(
-                "job_name", "targets", "static_configs", groups, "metric_relabel_configs", List.of(keep)));
+        JsonObject job =
+                JsonObject.of("job_name", "targets", "static_configs", groups, "metric_relabel_configs", List.of(keep));
+        jobs.add(tls == null ? job : job.put("scheme", "https").put("tls_config", tls));
         return launch(JsonObject.of(
                         "global",
                         Map.of("scrape_interval", seconds, "evaluation_interval", seconds),
@@ -112,6 +121,13 @@ public final class PrometheusServer implements AutoCloseable {
                         result -> result.path("metric"),
                         result ->
                                 Double.parseDouble(result.path("value").path(1).asText())));
+    }
+
+    /** The sum of an instant query's values; 0 if it has none. */
+    public double sum(String expression) {
+        return query("sum(" + expression + ")").values().stream()
+                .mapToDouble(Double::doubleValue)
+                .sum();
     }
 
     @Override
