@@ -4,7 +4,7 @@ import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
-import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.cli.console.SyntaxOnlyOption;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.AlertTests;
@@ -95,10 +95,13 @@ final class GenerateCommand extends CommandGroup {
                 description = "Use this configuration's profiles, rules and thresholds; default: all built-in profiles")
         private @Nullable Path file;
 
+        @Mixin
+        private SyntaxOnlyOption syntaxOnly = new SyntaxOnlyOption();
+
         private Scope scope() throws InvalidConfigException {
             return file == null
                     ? Scope.builtIn()
-                    : Scope.of(ConfigLoader.load(file, Commands.vocabulary(Profiles.load())));
+                    : Scope.of(syntaxOnly.load(file, Commands.vocabulary(Profiles.load())));
         }
     }
 

@@ -39,12 +39,23 @@ public final class ConfigLoader {
                 ConfigFile.read(file, new Problems(file.toString())), file, vocabulary, Environment.NONE, path -> {});
     }
 
+    /** Like {@link #load}, without the files that hold secrets, keys or certificates. An agent cannot run with the result. */
+    public static AgentConfig loadSyntaxOnly(Path file, ConfigVocabulary vocabulary) throws InvalidConfigException {
+        String text = ConfigFile.read(file, new Problems(file.toString()));
+        return read(text, file, vocabulary, new Environment(System.getenv()), new FilePaths(file, path -> {}, false));
+    }
+
     static AgentConfig parse(
             String text, Path file, ConfigVocabulary vocabulary, Environment environment, Consumer<Path> beforeRead)
             throws InvalidConfigException {
+        return read(text, file, vocabulary, environment, new FilePaths(file, beforeRead));
+    }
+
+    private static AgentConfig read(
+            String text, Path file, ConfigVocabulary vocabulary, Environment environment, FilePaths files)
+            throws InvalidConfigException {
         Problems problems = new Problems(file.toString());
         Section root = ConfigFile.parse(text, problems, environment);
-        FilePaths files = new FilePaths(file, beforeRead);
         AgentConfig config = new AgentReader(ProfileFiles.load(root, files, vocabulary, problems), files).read(root);
         problems.throwIfAny();
         return config;

@@ -19,9 +19,15 @@ final class FilePaths {
     private final Path directory;
 
     private final Consumer<Path> beforeRead;
+    private final boolean readsSecrets;
 
     /** Resolves paths relative to the file, and passes each one that must exist to {@code beforeRead}. */
     FilePaths(Path file, Consumer<Path> beforeRead) {
+        this(file, beforeRead, true);
+    }
+
+    FilePaths(Path file, Consumer<Path> beforeRead, boolean readsSecrets) {
+        this.readsSecrets = readsSecrets;
         Path parent = file.getParent();
         this.directory = parent == null ? Path.of("") : parent;
         this.beforeRead = beforeRead;
@@ -56,10 +62,21 @@ final class FilePaths {
         return existing(setting, false);
     }
 
-    /** Like {@link #readable}, but the file may be empty. */
+    /** Whether files with secrets, keys or certificates are read. Otherwise they need not exist. */
+    boolean readsSecrets() {
+        return readsSecrets;
+    }
+
+    /** Like {@link #readable}, for a file that is checked only if {@link #readsSecrets}. */
+    @Nullable
+    Path credentials(@Nullable Setting setting) {
+        return readsSecrets || setting == null ? readable(setting) : any(setting);
+    }
+
+    /** Like {@link #credentials}, but the file may be empty. */
     @Nullable
     Path possiblyEmpty(@Nullable Setting setting) {
-        return existing(setting, true);
+        return readsSecrets || setting == null ? existing(setting, true) : any(setting);
     }
 
     private @Nullable Path existing(@Nullable Setting setting, boolean mayBeEmpty) {
@@ -82,9 +99,9 @@ final class FilePaths {
     /** As {@link #readable}, with a secret of one line in it. */
     @Nullable
     Path secret(@Nullable Setting setting) {
-        Path path = readable(setting);
-        if (setting == null || path == null) {
-            return null;
+        Path path = credentials(setting);
+        if (setting == null || path == null || !readsSecrets) {
+            return path;
         }
         String wrong = wrongSecret(path);
         if (wrong != null) {

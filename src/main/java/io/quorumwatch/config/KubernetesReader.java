@@ -49,7 +49,7 @@ final class KubernetesReader {
                 host,
                 scheme == null ? null : scheme.oneOf(List.of("http", "https")),
                 path,
-                files.readable(kubeconfig),
+                files.credentials(kubeconfig),
                 context == null ? null : context.text("the name of a context"));
     }
 

@@ -37,9 +37,12 @@ public final class Pem {
     /** A file with certificates; null when the key is absent or has been complained about. */
     @Nullable
     Path certificates(@Nullable Setting setting) {
-        Path file = files.readable(setting);
+        Path file = files.credentials(setting);
         if (setting == null || file == null) {
             return null;
+        }
+        if (!files.readsSecrets()) {
+            return file;
         }
         try {
             KeyStore unused = authorities(file);
@@ -53,9 +56,12 @@ public final class Pem {
     /** The file with the key of the first of the certificates; null when the key is absent or has been complained about. */
     @Nullable
     Path keyOf(@Nullable Path certificates, @Nullable Setting setting) {
-        Path file = files.readable(setting);
+        Path file = files.credentials(setting);
         if (setting == null || file == null || certificates == null) {
             return null;
+        }
+        if (!files.readsSecrets()) {
+            return file;
         }
         try {
             KeyStore store = PemStores.keyStore(content(file), content(certificates));

@@ -31,6 +31,11 @@ record UrlSetting(Setting setting, boolean inFile) {
         if (file == null) {
             return null;
         }
+        if (!files.readsSecrets()) {
+            // Different files stand for different servers.
+            return HttpAddress.parseValid(
+                    "https://unread-" + Integer.toHexString(file.toString().hashCode()) + ".invalid", defaultPath);
+        }
         String name = OneLine.of(file.toString());
         try {
             URI url = HttpAddress.parseValid(SecretText.of(FilePaths.content(file)), defaultPath);

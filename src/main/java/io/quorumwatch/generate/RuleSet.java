@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  */
 record RuleSet(List<String> names, WatchPlan plan) {
 
+    /** The longest duration that can be configured. A profile uses it to evaluate a condition without ever firing it. */
+    private static final Duration NEVER = Duration.ofDays(3650);
+
     /** Returns the names for which each value applies. */
     static <T> Map<T, List<String>> variants(List<RuleSet> ruleSets, Function<RuleSet, List<T>> values) {
         Map<T, List<String>> variants = new LinkedHashMap<>();
@@ -67,6 +70,10 @@ record RuleSet(List<String> names, WatchPlan plan) {
 
     /** Returns text such as {@code warning after 8s, page after 1m}. */
     String severities(String key) {
+        Timing effective = plan.timing(spec(key));
+        if (effective != null && NEVER.equals(effective.warningAfter()) && effective.pageAfter() == null) {
+            return "never warns";
+        }
         ConditionSpec condition = spec(key);
         // Conditions across clusters have a timing only in the plan that two clusters share.
         Timing timing = Stream.concat(Stream.of(plan), WatchPlan.sharingUniverses(List.of(plan, plan)).stream())
@@ -97,7 +104,7 @@ record RuleSet(List<String> names, WatchPlan plan) {
         if (rule != null) {
             String name = Objects.requireNonNullElse(
                     rule.comparison().limit(), key + ": {" + rule.comparison().operator() + "}");
-            limits.put(name, number(plan.threshold(key)));
+            limits.put(name, plan.threshold(key) == (double) NEVER.toSeconds() ? "none" : number(plan.threshold(key)));
             rule.comparisons().flatMap(each -> Stream.ofNullable(each.limit())).forEach(used::add);
         }
         for (String name : used) {

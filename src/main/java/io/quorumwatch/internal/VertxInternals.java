@@ -146,6 +146,11 @@ public final class VertxInternals {
         return ((VertxInternal) vertx).nameResolver().resolve(host);
     }
 
+    /** The hosts file that the resolver was given; null for that of the system. */
+    public static @Nullable String hostsPath(Vertx vertx) {
+        return ((VertxInternal) vertx).nameResolver().options().getHostsPath();
+    }
+
     /** Resolves every address of a host; Vert.x clients only try the first. */
     public static Future<List<InetSocketAddress>> resolveAll(Vertx vertx, String host) {
         Promise<List<InetSocketAddress>> addresses = Promise.promise();

@@ -1,11 +1,12 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ConfigFileOption;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.cli.console.SyntaxOnlyOption;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.WebConfigLoader;
@@ -43,6 +44,9 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(names = "--live", description = "Scrape every configured and discovered member once")
     private boolean live;
 
+    @Mixin
+    private SyntaxOnlyOption syntaxOnly = new SyntaxOnlyOption();
+
     public CheckCommand(Console console, Supplier<ConfigVocabulary> vocabulary) {
         this.console = console;
         this.vocabulary = vocabulary;
@@ -50,20 +54,31 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InvalidConfigException {
+        if (live && syntaxOnly.isSet()) {
+            throw CommandFailure.usage("--live cannot be combined with --syntax-only");
+        }
         Path path = file.path();
         ConfigVocabulary words = vocabulary.get();
         ConfigReport report =
                 format.isJson() ? new ConfigJson(console.out(), words) : new ConfigText(console.out(), words);
         try {
-            AgentConfig config = ConfigLoader.load(path, words);
-            Path webConfig = config.http().webConfigFile();
-            List<DiscoveryFiles> files = DiscoveryFiles.read(config);
+            AgentConfig config = syntaxOnly.load(path, words);
+            Path webConfig = syntaxOnly.isSet() ? null : config.http().webConfigFile();
+            List<DiscoveryFiles> files = syntaxOnly.isSet() ? List.of() : DiscoveryFiles.read(config);
             boolean valid = files.stream().allMatch(DiscoveryFiles::isValid);
             report.understood(path, config, webConfig == null ? null : WebConfigLoader.load(webConfig), valid);
             ConfigWarning.of(config, Instant.now(), Runtime.getRuntime().maxMemory())
                     .forEach(report::warned);
             if (live) {
                 valid = new ScrapedLook(report).lookAtAll(config);
+                if (!format.isJson()) {
+                    console.out()
+                            .printf(
+                                    "%n%s%n",
+                                    valid
+                                            ? "The check passed: the agent can run with this file."
+                                            : "The check failed: fix the errors above, and run it again.");
+                }
             } else {
                 files.forEach(each -> each.reportTo(report));
             }

@@ -143,7 +143,9 @@ record ConfigText(PrintWriter out, ConfigVocabulary vocabulary) implements Confi
             return "none (HTTP server disabled)";
         }
         boolean loopback = http.host().matches("127\\.[\\d.]+|::1|localhost");
-        return new ListenAddress(http.host(), http.port()) + (loopback ? " (local only), " : ", ") + access(web);
+        return new ListenAddress(http.host(), http.port())
+                + (loopback ? " (local only), " : ", ")
+                + (web == null && http.webConfigFile() != null ? "web configuration not read" : access(web));
     }
 
     private static String access(@Nullable WebConfig web) {

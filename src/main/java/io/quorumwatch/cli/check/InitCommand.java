@@ -246,7 +246,8 @@ public final class InitCommand implements Callable<Integer> {
             return grpc.get().describe() + "; give the metrics URL and --grpc-port "
                     + grpc.get().port();
         }
-        for (String profile : ProfileMatch.declarative()) {
+        for (String profile : Stream.concat(ProfileMatch.declarative().stream(), ProfileMatch.detectors().stream())
+                .toList()) {
             Look failed = detector.scrape(member, profile);
             String hint = SetupAdvice.hint(scraper, Profiles.load().profile(profile), failed);
             if (hint != null) {

@@ -46,6 +46,13 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             #   alertmanagers: ["http://127.0.0.1:9093"]
             """;
 
+    private static final String TICKET_EXAMPLE = """
+            # The alert for rounds without participants needs the logs. Add to each member:
+            #   logs: {file: /var/log/MEMBER.log}
+            # The alert for an expiring ticket needs its time. Add to the cluster:
+            #   parameters: {ticket-expiry: {MEMBER: "YYYY-MM-DDT00:00:00Z"}}
+            """;
+
     /** A configuration with an arbitrary profile, for validating the arguments before any request is sent. */
     String draft(List<String> urls, int grpcPort) {
         String profile = ProfileMatch.detectors().get(0);
@@ -81,6 +88,9 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
                 header.append(
                         "# " + profile + " can fail writes unnoticed. To test them, add to the cluster: write-check: "
                                 + writeCheck(profile) + "\n");
+            }
+            if (terms.parameters().containsKey("ticket-expiry")) {
+                header.append(TICKET_EXAMPLE);
             }
             int grpcPort = grpcPorts.getOrDefault(profile, 0);
             Map<String, Object> settings = settings(grpcPort);

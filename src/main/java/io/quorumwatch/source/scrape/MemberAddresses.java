@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Connects to a host by whichever of its addresses leads there, as browsers do: a client of Vert.x tries the first one alone. Of a host
@@ -39,6 +40,7 @@ final class MemberAddresses {
 
     private final Vertx vertx;
     private final HttpClientAgent client;
+    private final HostsFile hostsFile;
 
     /** The names whose cached addresses may be out of date: from a failed connection until the cache has a working answer. */
     private final Set<String> suspect = ConcurrentHashMap.newKeySet();
@@ -52,6 +54,7 @@ final class MemberAddresses {
     MemberAddresses(Vertx vertx, HttpClientAgent client) {
         this.vertx = vertx;
         this.client = client;
+        hostsFile = new HostsFile(vertx);
     }
 
     /** Connects to the server of these options. */
@@ -120,6 +123,7 @@ final class MemberAddresses {
             return Future.failedFuture(first);
         }
         return VertxInternals.resolveUncached(vertx, host)
+                .compose(resolved -> withOtherFamily(host, resolved))
                 .compose(addresses -> tryAll(options, port, addresses, first))
                 .recover(last -> Future.failedFuture(first));
     }
@@ -139,5 +143,14 @@ final class MemberAddresses {
             }
         }
         return connected;
+    }
+
+    private Future<List<InetSocketAddress>> withOtherFamily(String host, List<InetSocketAddress> resolved) {
+        return hostsFile
+                .ipv6Addresses(host)
+                .map(listed -> Stream.concat(resolved.stream().map(InetSocketAddress::getAddress), listed.stream())
+                        .distinct()
+                        .map(address -> new InetSocketAddress(address, 0))
+                        .toList());
     }
 }

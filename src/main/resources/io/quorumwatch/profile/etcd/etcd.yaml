@@ -11,6 +11,9 @@ java-rules: [io.quorumwatch.profile.etcd.AlarmRules]
 roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
 poll-every: 1s
 
+setup-hints:
+  - {port: 2380, hint: "2380 is the peer port of etcd; use its client port (--listen-client-urls, 2379 by default)"}
+
 parameters:
   # etcd's --election-timeout is 1 s and is drawn from once to twice that.
   election-timeout: {type: duration, default: 2s}

@@ -54,6 +54,13 @@ class InitCommandVertxTest {
     }
 
     @Test
+    void zipnetGetsTheSettingsThatTwoAlertsNeed(Vertx vertx) throws Exception {
+        assertThat(cli.run("init", serve(vertx, Endpoints.only("/metrics", "mosaik-member.prom")))
+                        .out())
+                .contains("#   logs:", "ticket-expiry");
+    }
+
+    @Test
     void differentSystemsBecomeSeparateClusters(Vertx vertx) throws Exception {
         try (FakeProvider provider = new FakeProvider()) {
             String chain =

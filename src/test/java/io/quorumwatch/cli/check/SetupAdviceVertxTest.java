@@ -278,4 +278,16 @@ class SetupAdviceVertxTest {
         assertThat(slow.requests()).hasSize(2);
         assertThat(check(profile, silent.metrics().toString(), "200ms").out()).containsOnlyOnce("kv/a: timeout");
     }
+
+    @Test
+    void etcdsPeerPortPointsToItsClientPort() {
+        MemberConfig member =
+                new MemberConfig("a", "member", URI.create("http://kv.test:2380"), MemberConfig.Access.PLAIN, null);
+        Look closed = new Look("kv", member, Instant.EPOCH, Instant.EPOCH, ScrapeFailure.CLOSED, Page.EMPTY, false);
+
+        try (OneShotScraper scraper = new OneShotScraper()) {
+            assertThat(SetupAdvice.hint(scraper, Profiles.load().profile("etcd"), closed))
+                    .contains("2379");
+        }
+    }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.client.Failure;
@@ -16,8 +17,15 @@ import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.junit5.VertxExtension;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(VertxExtension.class)
 class MemberAddressesVertxTest {
@@ -44,6 +52,32 @@ class MemberAddressesVertxTest {
 
             member.die();
             assertThat(failure(addresses, port)).isEqualTo(RequestFailure.Kind.REFUSED);
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"127.0.0.1", "::1"})
+    void aNameWithBothFamiliesReachesAServerOnEither(String listen, @TempDir Path directory) throws Exception {
+        assumeTrue(
+                NetworkInterface.getByInetAddress(InetAddress.getByName(listen)) != null,
+                "the host lacks this address");
+        Path hosts = Files.writeString(directory.resolve("hosts"), "::1 member.test\n127.0.0.1 member.test\n");
+        Vertx vertx = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions().setHostsPath(hosts.toString())));
+        try {
+            int port = vertx.createHttpServer()
+                    .requestHandler(request -> {})
+                    .listen(0, listen)
+                    .await()
+                    .actualPort();
+            MemberAddresses addresses = new MemberAddresses(vertx, vertx.createHttpClient());
+
+            Eventually.passes(
+                    "it connects",
+                    Waiting.LIMIT,
+                    () -> assertThat(failure(addresses, port)).isNull());
         } finally {
             vertx.close().await();
         }
