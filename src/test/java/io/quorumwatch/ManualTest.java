@@ -86,6 +86,14 @@ class ManualTest {
                 "recipes/kubernetes.md", "values", "yaml", example.substring(example.indexOf("\n\n") + 2));
     }
 
+    /** {@code ClusterFollowerIT} runs that class. */
+    @Test
+    void theReadmeShowsTheTestedSubscriber() throws IOException {
+        assertThat(Files.readString(Path.of("src/test/java/io/quorumwatch/example/ClusterFollower.java")))
+                .containsIgnoringWhitespaces(
+                        find("(?s)```java\n(.*?)```", Files.readString(README)).get(0));
+    }
+
     private static void assertResolves(String link) throws IOException {
         String[] parts = link.split("#", 2);
         Path target = Path.of(parts[0]);

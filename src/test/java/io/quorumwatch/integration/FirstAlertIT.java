@@ -14,6 +14,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,15 +37,16 @@ class FirstAlertIT {
     @Test
     void theTutorialLeadsToAReadableAlertWhoseLinksOpen() throws IOException {
         try (Tutorial tutorial = new Tutorial(directory, ENVIRONMENT);
+                AlertmanagerServer open = AlertmanagerServer.start();
                 AlertmanagerServer guarded = AlertmanagerServer.withPassword("agent", PASSWORD)) {
             assertThat(tutorial.run("quorumwatch --version", 0)).contains(System.getProperty("quorumwatch.version"));
             tutorial.run("start_member", 0);
             for (int port : new int[] {12379, 22379, 32379}) {
                 awaitOk(tutorial.server(port), "/health");
             }
-            awaitOk(tutorial.server(19093), "/-/ready");
-            tutorial.run("quorumwatch init", 0);
-            addReceiverWithPassword(tutorial, guarded);
+
+            assertThat(tutorial.run("quorumwatch init", 0)).contains("using ./quorumwatch.yaml", "The check passed");
+            addReceivers(tutorial, open, guarded);
 
             tutorial.run("quorumwatch run", 0);
             awaitOk(tutorial.server(9745), "/health");
@@ -61,8 +63,10 @@ class FirstAlertIT {
             awaitReadiness("etcd-2", agent, true);
 
             tutorial.run("kill -9", 0);
-            JsonNode alert = awaitAlertAsPrinted(tutorial);
-            System.out.println(tutorial.run("quorumwatch explain", 0));
+            JsonNode alert = awaitAlertAsPrinted(tutorial, open);
+            assertThat(tutorial.run("quorumwatch explain", 0))
+                    .contains(tutorial.blocks("text").get(0));
+            assertReadmeUsesWork(agent);
             assertLinksOpen(alert);
             awaitReadiness("etcd-2", agent, false);
             awaitReadiness("etcd-1", agent, true);
@@ -99,14 +103,22 @@ class FirstAlertIT {
                         .isEqualTo(ready));
     }
 
-    /** The tutorial's configuration ends with its list of Alertmanagers. */
-    private void addReceiverWithPassword(Tutorial tutorial, AlertmanagerServer guarded) throws IOException {
+    /** The README's probe and scrape name routes and a metric that the agent has. */
+    private static void assertReadmeUsesWork(URI agent) {
+        assertThat(Path.of("README.md")).content().contains("path: /health/kv,", "quorumwatch_failure_tolerance == 0");
+        awaitOk(agent, "/health/kv");
+        assertThat(new HttpProbe(agent).get("/metrics").body())
+                .containsPattern("quorumwatch_failure_tolerance\\{.*} 0");
+    }
+
+    private void addReceivers(Tutorial tutorial, AlertmanagerServer open, AlertmanagerServer guarded)
+            throws IOException {
         assertThat(new HttpProbe(guarded.address()).get("/api/v2/alerts").status())
                 .isEqualTo(401);
         Files.writeString(
                 directory.resolve("quorumwatch.yaml"),
-                "    - {url: '%s', basic_auth: {username: agent, password: '${ALERTMANAGER_PASSWORD}'}}\n"
-                        .formatted(guarded.address()),
+                "notify:\n  alertmanagers:\n    - %s\n    - {url: '%s', basic_auth: {username: agent, password: '${ALERTMANAGER_PASSWORD}'}}\n"
+                        .formatted(open.address(), guarded.address()),
                 StandardOpenOption.APPEND);
         assertThat(tutorial.shell("quorumwatch notify test -c quorumwatch.yaml", 0))
                 .endsWith(" ok");
@@ -119,15 +131,16 @@ class FirstAlertIT {
                 () -> assertThat(new HttpProbe(server).get(path).status()).isEqualTo(200));
     }
 
-    private static JsonNode awaitAlertAsPrinted(Tutorial tutorial) {
-        HttpProbe alertmanager = new HttpProbe(tutorial.server(19093));
+    private static JsonNode awaitAlertAsPrinted(Tutorial tutorial, AlertmanagerServer server) {
+        HttpProbe alertmanager = new HttpProbe(server.address());
         String path = "/api/v2/alerts?filter=watched%3Dkv";
         Eventually.passes("the alert reads as in the tutorial", Waiting.LIMIT, () -> {
             JsonNode annotations = alertmanager.get(path).json().at("/0/annotations");
-            assertThat(tutorial.blocks("text").get(0).lines().map(line -> line.split(" +", 2)))
-                    .isNotEmpty()
-                    .allSatisfy(line ->
-                            assertThat(annotations.path(line[0]).asText()).startsWith(line[1]));
+            List<String> printed = tutorial.blocks("text").get(0).lines().toList();
+            assertThat(annotations.path("summary").asText()).startsWith(printed.get(0));
+            assertThat(annotations.path("cause").asText()).startsWith("member-stopped on etcd-2 (proven)");
+            assertThat(annotations.path("next").asText())
+                    .startsWith(printed.get(3).replaceFirst(" *next +", ""));
         });
         return alertmanager.get(path).json().get(0);
     }

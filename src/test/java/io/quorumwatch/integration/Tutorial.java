@@ -39,17 +39,11 @@ final class Tutorial implements AutoCloseable {
         this.directory = directory;
         environment = new HashMap<>(variables);
         environment.put("JAVA_HOME", System.getProperty("java.home"));
-        environment.put(
-                "PATH",
-                Programs.require("etcd").getParent() + ":"
-                        + Programs.require("prometheus-alertmanager").getParent() + ":" + System.getenv("PATH"));
+        environment.put("PATH", Programs.require("etcd").getParent() + ":" + System.getenv("PATH"));
         List<String> written = find(ADDRESS, page).stream().distinct().toList();
         List<Integer> free = FreePorts.takeStable(written.size());
         written.forEach(port -> ports.put(port, free.get(ports.size())));
-        // The Alertmanager that scripts/fetch-servers installs reads its templates from the working directory.
-        Files.createSymbolicLink(
-                directory.resolve("share"),
-                Programs.require("prometheus-alertmanager").resolveSibling("share"));
+
         // The directory stands for a clone in which the jar is already built.
         Files.createSymbolicLink(directory.resolve("scripts"), Programs.scripts());
         environment.put("QUORUMWATCH_JAR", Programs.jar().toString());
