@@ -78,7 +78,9 @@ class ExpressionsTest {
     @Test
     void everyMetricIsShownSomewhere() {
         String all = Dashboard.json(Scope.builtIn());
+        // The labels of clusters are only for joins in the user's own queries.
         assertThat(EXPORTED.keySet())
+                .filteredOn(name -> !name.equals(MetricNames.CLUSTER_LABELS.fullName()))
                 .allSatisfy(name -> assertThat(all).containsPattern("\\b" + name + "(_bucket)?\\b"));
     }
 }
