@@ -222,14 +222,24 @@ public final class Answers {
     private Stream<Objection> proof(Question.Proof proof) {
         return switch (proof) {
             case NONE -> Stream.empty();
-            case SERVICE -> service();
-            case ROUNDS -> Stream.concat(rounds(), service());
+            case SERVICE -> service(State.NO);
+            case ROUNDS -> Stream.concat(rounds(), service(roundsContinue() ? State.WARNING : State.NO));
             case LEADER -> leader();
             case MEMBERS -> members();
         };
     }
 
-    private Stream<Objection> service() {
+    /** Whether rounds are still being finalized in spite of an outage, such as one with two leaders. */
+    private boolean roundsContinue() {
+        ServiceFindings findings = cluster.serviceFindings();
+        return findings.outage() != null
+                && findings.lastRoundAt() != null
+                && findings.lastRoundAt().isAfter(findings.outage().since())
+                && !findings.isRoundOverdue(plan.terms(), now);
+    }
+
+    /** {@code onVerdict} is the answer if only a verdict denies the service. */
+    private Stream<Objection> service(State onVerdict) {
         Service service = cluster.state().service(now);
         if (service.fails()) {
             return Objection.of(State.NO, failure(Objects.requireNonNull(service.reason())));
@@ -238,7 +248,7 @@ public final class Answers {
             // The timeline changes only with a scrape, so a verdict may have ended the outage already.
             ServiceFindings findings = cluster.serviceFindings();
             if (findings.outage() != null) {
-                return about(findings.outage(), State.NO, "");
+                return about(findings.outage(), onVerdict, "");
             }
             if (findings.isRoundOverdue(plan.terms(), now)) {
                 return Objection.of(State.NO, "no round has finalized since the outage began");

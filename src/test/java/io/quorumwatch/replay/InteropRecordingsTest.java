@@ -3,6 +3,7 @@ package io.quorumwatch.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Severity;
 import java.time.Duration;
 import java.time.Instant;
@@ -58,5 +59,18 @@ class InteropRecordingsTest {
         assertThat(replay.fired()).doesNotContain("chain-stalled", "cluster-not-ready");
         assertThat(replay.healthBetween(back - 25, back + 120)).allMatch(HealthStatus::healthy);
         assertThat(replay.incidents()).noneMatch(incident -> incident.severity().pages());
+    }
+
+    /** Both chains run throughout. */
+    @Test
+    void aChainsOnlyNodeThatIsLatePagesButProvesNoOutage() {
+        Replayed replay = Replayed.of("recordings/interop/no-peers");
+
+        assertThat(replay.healthBetween(0, Replayed.END)).contains(HealthStatus.NOT_READY);
+        assertThat(replay.incidents())
+                .anyMatch(incident -> incident.severity().pages())
+                .noneMatch(incident ->
+                        incident.impact() != null && incident.impact().service() == Impact.Service.NOT_SERVING)
+                .allMatch(incident -> incident.durations().downMs() == 0);
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MessageStatus;
 import io.quorumwatch.bus.Severity;
@@ -146,5 +147,24 @@ class InteropVerificationTest {
 
         assertThat(watch.transactions(MessageStatus.VALID)).hasSize(100);
         assertThat(watch.judge.fired()).doesNotContain(UNVERIFIED);
+    }
+
+    @Test
+    void aStallThatTwoNodesConfirmIsDatedFromTheLastBlock() {
+        watch = InteropWatch.withSpare();
+        watch.watchFor(10);
+        watch.nodeA.syncedTo = watch.a.height();
+        watch.spare.syncedTo = watch.a.height();
+        watch.watchFor(56);
+        assertNoPage();
+        watch.watchFor(52);
+
+        assertThat(incident().severity().pages()).isTrue();
+        assertThat(incident().impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
+        assertThat(watch.judge.clusterState().timeline().downtimes())
+                .singleElement()
+                .satisfies(outage -> assertThat(
+                                Duration.between(outage.from(), watch.wall()).toSeconds())
+                        .isBetween(107L, 111L));
     }
 }

@@ -5,7 +5,9 @@ import static io.quorumwatch.replay.Replayed.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
+import java.time.Instant;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,5 +84,17 @@ class OutageEvidenceRecordingsTest {
             assertThat(run.incidentAt(second).firstCause().cause()).isEqualTo("endpoint-inconsistent");
             assertThat(run.incidentAt(second).severity()).isEqualTo(Severity.WARNING);
         }
+    }
+
+    @Test
+    void failingWritesThroughEverySurvivorProveAnOutageWithoutAQuorum() {
+        Instant hostLost = Instant.parse("2026-12-31T15:02:27Z");
+        Replayed run = Replayed.of("recordings/netsy/elector-host-lost");
+        Incident page = run.incidentAt(run.secondOf(hostLost) + 31);
+
+        assertThat(page.severity()).isEqualTo(Severity.PAGE);
+        assertThat(page.impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
+        assertThat(run.incidentAt(run.secondOf(hostLost) + 90).durations().downMs())
+                .isBetween(70_000L, 76_000L);
     }
 }
