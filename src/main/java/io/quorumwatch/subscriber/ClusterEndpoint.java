@@ -12,9 +12,11 @@ import io.quorumwatch.state.Service;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,8 +25,13 @@ public final class ClusterEndpoint extends VerticleBase {
 
     private final Supplier<HealthReport> health;
     private final Supplier<List<Incident>> openIncidents;
+    private final Function<String, JsonObject> members;
 
-    public ClusterEndpoint(Supplier<HealthReport> health, Supplier<List<Incident>> openIncidents) {
+    public ClusterEndpoint(
+            Supplier<HealthReport> health,
+            Supplier<List<Incident>> openIncidents,
+            Function<String, JsonObject> members) {
+        this.members = members;
         this.health = health;
         this.openIncidents = openIncidents;
     }
@@ -43,7 +50,7 @@ public final class ClusterEndpoint extends VerticleBase {
                 .filter(each -> each.watched().equals(cluster))
                 .findFirst()
                 .orElse(null);
-        request.reply(report(cluster, health.get(), incident).toJson());
+        request.reply(report(cluster, health.get(), incident).toJson().mergeIn(members.apply(cluster)));
     }
 
     static ClusterReport report(String cluster, HealthReport health, @Nullable Incident incident) {

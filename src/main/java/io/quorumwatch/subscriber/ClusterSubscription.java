@@ -16,6 +16,7 @@ import java.lang.annotation.ElementType;
 import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,15 +40,21 @@ public final class ClusterSubscription {
     private final Context context;
     private final EventBus bus;
     private final String cluster;
-    private final Handler<ClusterReport> handler;
+    private final BiConsumer<ClusterReport, ClusterMembers> handler;
+    private final boolean followsMembers;
     private final PollLoop heartbeat;
     private List<MessageConsumer<Object>> consumers = List.of();
     private @Nullable ClusterReport last;
+    private ClusterMembers lastMembers = ClusterMembers.UNKNOWN;
     private boolean requesting;
     private boolean outdated;
     private volatile boolean closed;
 
-    private ClusterSubscription(Vertx vertx, String cluster, Handler<ClusterReport> handler) {
+    private record Reply(ClusterReport report, ClusterMembers members) {}
+
+    private ClusterSubscription(
+            Vertx vertx, String cluster, boolean followsMembers, BiConsumer<ClusterReport, ClusterMembers> handler) {
+        this.followsMembers = followsMembers;
         this.cluster = cluster;
         this.handler = handler;
         context = vertx.getOrCreateContext();
@@ -58,9 +65,19 @@ public final class ClusterSubscription {
     /** Starts to follow the cluster of this name. */
     @CanIgnoreReturnValue
     public static ClusterSubscription open(Vertx vertx, String cluster, Handler<ClusterReport> handler) {
-        ClusterSubscription subscription = new ClusterSubscription(vertx, cluster, handler);
-        subscription.context.runOnContext(now -> subscription.start());
-        return subscription;
+        return new ClusterSubscription(vertx, cluster, false, (report, members) -> handler.handle(report)).started();
+    }
+
+    /** Like {@link #open}, with the leader and each member's state. The handler also runs when only they change. */
+    @CanIgnoreReturnValue
+    public static ClusterSubscription openWithMembers(
+            Vertx vertx, String cluster, BiConsumer<ClusterReport, ClusterMembers> handler) {
+        return new ClusterSubscription(vertx, cluster, true, handler).started();
+    }
+
+    private ClusterSubscription started() {
+        context.runOnContext(now -> start());
+        return this;
     }
 
     /** Ends the subscription. May be called from any thread. */
@@ -76,9 +93,12 @@ public final class ClusterSubscription {
 
     private void start() {
         BusCodec.registerAll(bus);
-        consumers = List.of(
-                bus.consumer(Addresses.HEALTH, changed -> refresh()),
-                bus.consumer(Addresses.INCIDENT, changed -> refresh()));
+        List<String> addresses = followsMembers
+                ? List.of(Addresses.HEALTH, Addresses.INCIDENT, Addresses.members(cluster))
+                : List.of(Addresses.HEALTH, Addresses.INCIDENT);
+        consumers = addresses.stream()
+                .map(address -> bus.consumer(address, changed -> refresh()))
+                .toList();
         heartbeat.startNow(HEARTBEAT, Duration.ofMillis(1));
     }
 
@@ -91,20 +111,24 @@ public final class ClusterSubscription {
         requesting = true;
         var unused = bus.<JsonObject>request(
                         Addresses.CLUSTER_REQUEST, cluster, new DeliveryOptions().setSendTimeout(TIMEOUT.toMillis()))
-                .map(reply -> ClusterReport.fromJson(reply.body()))
-                .otherwise(failure ->
-                        ClusterReport.unknown(cluster, ClusterReport.NO_AGENT, last == null ? null : last.incident()))
+                .map(reply -> new Reply(
+                        ClusterReport.fromJson(reply.body()),
+                        followsMembers ? ClusterMembers.fromJson(reply.body()) : ClusterMembers.UNKNOWN))
+                .otherwise(failure -> new Reply(
+                        ClusterReport.unknown(cluster, ClusterReport.NO_AGENT, last == null ? null : last.incident()),
+                        ClusterMembers.UNKNOWN))
                 .onSuccess(this::accept);
     }
 
-    private void accept(ClusterReport report) {
+    private void accept(Reply reply) {
         requesting = false;
         if (outdated) {
             refresh();
         }
-        if (!closed && !report.repeats(last)) {
-            last = report;
-            handler.handle(report);
+        if (!closed && !(reply.report().repeats(last) && reply.members().equals(lastMembers))) {
+            last = reply.report();
+            lastMembers = reply.members();
+            handler.accept(reply.report(), reply.members());
         }
     }
 

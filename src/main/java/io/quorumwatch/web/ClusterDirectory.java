@@ -78,6 +78,26 @@ final class ClusterDirectory {
         return state.getJsonObject(MemberReadiness.FIELD, state).getMap();
     }
 
+    /** See {@link HostedApi#members}. */
+    JsonObject members(String name, Instant now) {
+        JsonObject summary = summary(
+                name,
+                local -> JsonObject.of(
+                        "leaders",
+                        new JsonArray(local.state().picture(now).leadership().leaders()),
+                        ClusterSummary.SERVING,
+                        new JsonObject(local.state().servingJson(now))));
+        if (summary == null) {
+            return new JsonObject();
+        }
+        JsonArray leaders = summary.getJsonArray("leaders", JsonArray.of());
+        return JsonObject.of(
+                "leader",
+                leaders.size() == 1 ? leaders.getString(0) : null,
+                "members",
+                summary.getJsonObject(ClusterSummary.SERVING, JsonObject.of()));
+    }
+
     /** The body of {@code /api/v1/clusters}. */
     JsonObject overview(Instant now) {
         HealthReport health = sources.health().report();

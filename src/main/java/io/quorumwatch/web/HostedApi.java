@@ -8,6 +8,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
@@ -78,5 +79,10 @@ public final class HostedApi extends VerticleBase {
     /** Returns a member's serving state as its readiness endpoint shows it, or null if there is no such member. */
     public @Nullable Map<String, Object> serving(String cluster, String member) {
         return new ClusterDirectory(sources).readiness(cluster, member, clock.wall());
+    }
+
+    /** Returns the fields {@code leader} and {@code members} of a cluster's report; neither if no agent has a current state. */
+    public JsonObject members(String cluster) {
+        return new ClusterDirectory(sources).members(cluster, clock.wall());
     }
 }
