@@ -188,6 +188,7 @@ class ArchitectureTest {
                 "AllowedHosts",
                 "Deadline",
                 "ErrorTrace",
+                "EventBusAddress",
                 "GuardConfig",
                 "KubernetesConfig",
                 "LoopMonitor",

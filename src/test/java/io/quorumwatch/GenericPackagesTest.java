@@ -40,6 +40,7 @@ class GenericPackagesTest {
 
     private static Set<String> forbidden() {
         Set<String> terms = new TreeSet<>(PROFILES.names());
+        terms.remove("raft"); // It is also the name of a concern.
         terms.addAll(List.of("vault", "rust_log", "eth_get"));
         for (String name : PROFILES.names()) {
             Profile profile = PROFILES.profile(name);
@@ -79,7 +80,7 @@ class GenericPackagesTest {
                 }
             }
         }
-        assertThat(found).containsKeys("Agent.java", "profile/raft/raft.yaml");
+        assertThat(found).containsKeys("Agent.java", "profile/base/base.yaml");
         found.values().removeIf(List::isEmpty);
         assertThat(found).isEmpty();
     }

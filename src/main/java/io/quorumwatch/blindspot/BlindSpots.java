@@ -43,6 +43,7 @@ public final class BlindSpots {
         spots.addAll(uncheckedPeerCertificates(file.state()));
         spots.addAll(CheckBlindSpots.of(file.state()));
         spots.addAll(DarkLogs.of(file, now));
+        spots.addAll(MissingInputs.ofReplies(file.state()));
         return spots;
     }
 

@@ -1,16 +1,23 @@
 package io.quorumwatch.blindspot;
 
 import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.RuleValue;
 import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.ReportedPeers;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Explains conditions that are unknown because a metric or a log is missing. */
@@ -50,6 +57,26 @@ final class MissingInputs {
                 List.of(key),
                 reason,
                 declared == null || declared.equals("none") ? remedy : declared);
+    }
+
+    /** The fields of a member's reply that no condition requires, although they help to decide who leads. */
+    static List<BlindSpot> ofReplies(ClusterState state) {
+        List<BlindSpot> spots = new ArrayList<>();
+        if (ReportedPeers.areRequired(state.plan().catalogue())) {
+            for (ObservedMember member : state.members()) {
+                new TreeMap<>(Map.of("leader", Signal.HEARS_LEADER, "term", Signal.TERM)).forEach((field, signal) -> {
+                    if (member.up() && !member.signals().has(signal)) {
+                        spots.add(new BlindSpot(
+                                state.plan().watched(),
+                                member.name(),
+                                BlindSpots.keys(Condition.LEADER_ABSENT),
+                                "no signal " + signal.word(),
+                                "Add `" + field + "` to the reply."));
+                    }
+                });
+            }
+        }
+        return spots;
     }
 
     private static String supply(WatchPlan plan, List<String> signals) {

@@ -105,8 +105,9 @@ public final class WatchPlan {
         boolean agent = cluster.name().equals(ClusterConfig.AGENT);
         Set<ConditionSpec> judged = new LinkedHashSet<>();
         for (ConditionSpec condition : thresholds.conditions()) {
-            boolean expected = condition != Condition.CLIENTS_MISSING || expectsClients(cluster);
-            if (expected && condition.aboutTheAgent() == agent && condition != Condition.UNIVERSE_INCIDENT) {
+            if (isExpected(condition, cluster)
+                    && condition.aboutTheAgent() == agent
+                    && condition != Condition.UNIVERSE_INCIDENT) {
                 judged.add(condition);
             }
         }
@@ -115,6 +116,14 @@ public final class WatchPlan {
 
     private static ClusterTerms terms(ClusterConfig cluster, int voters) {
         return ClusterTerms.of(cluster, cluster.parameters().committeeSize(voters));
+    }
+
+    /** Some conditions mean nothing without their parameter. */
+    private static boolean isExpected(ConditionSpec condition, ClusterConfig cluster) {
+        if (condition == Condition.ROUND_STALL || condition == Condition.ROUND_SLOW) {
+            return !cluster.parameters().duration("round-period", Duration.ZERO).isZero();
+        }
+        return condition != Condition.CLIENTS_MISSING || expectsClients(cluster);
     }
 
     private static boolean expectsClients(ClusterConfig cluster) {

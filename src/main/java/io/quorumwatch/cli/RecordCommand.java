@@ -12,6 +12,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.DurationText;
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.disk.DiskTrouble;
 import io.quorumwatch.internal.Version;
@@ -91,7 +92,9 @@ final class RecordCommand implements Callable<Integer> {
     public Integer call() throws InvalidConfigException, InterruptedException {
         Duration time = length == null ? UNTIL_STOPPED : time(length);
         Profiles profiles = Profiles.load();
-        AgentConfig config = chosen(ConfigLoader.load(Objects.requireNonNull(file), Commands.vocabulary(profiles)));
+        Path path = Objects.requireNonNull(file);
+        AgentConfig config =
+                EventBusAddress.refuseStandalone(chosen(ConfigLoader.load(path, Commands.vocabulary(profiles))), path);
         try (StopSignal signal = StopSignal.await()) {
             AgentRun run = new AgentRun();
             try {

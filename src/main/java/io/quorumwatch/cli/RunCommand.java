@@ -14,6 +14,7 @@ import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.config.WebConfigLoader;
@@ -90,7 +91,8 @@ final class RunCommand implements Callable<Integer> {
 
     private Loaded load(Path path, ConfigVocabulary vocabulary) throws InvalidConfigException {
         watcher.reset();
-        AgentConfig config = listen.applyTo(ConfigLoader.load(path, vocabulary, watcher::track));
+        AgentConfig config = listen.applyTo(
+                EventBusAddress.refuseStandalone(ConfigLoader.load(path, vocabulary, watcher::track), path));
         Path web = config.http().webConfigFile();
         if (secured && web != null && web.toFile().length() == 0) {
             throw CommandFailure.failed(web + " is empty; to turn off authentication, remove http.web-config-file");

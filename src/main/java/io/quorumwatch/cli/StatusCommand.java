@@ -19,6 +19,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.log.LogFormat;
 import io.quorumwatch.log.Logging;
@@ -106,7 +107,7 @@ final class StatusCommand implements Callable<Integer> {
             throw CommandFailure.usage(
                     "--watch requires a running agent; start one with: quorumwatch run --config FILE");
         }
-        AgentConfig loaded = ConfigLoader.load(config, vocabulary.get());
+        AgentConfig loaded = EventBusAddress.refuseStandalone(ConfigLoader.load(config, vocabulary.get()), config);
         List<String> clusters = loaded.clusters().stream()
                 .map(ClusterConfig::name)
                 .filter(this::isSelected)

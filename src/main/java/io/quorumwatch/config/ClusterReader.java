@@ -119,6 +119,10 @@ final class ClusterReader {
         Setting memberList = section.find("members");
         List<Setting> items = memberList == null ? List.of() : memberList.items();
         List<MemberConfig> members = new MemberReader(terms, pages.path(), files).readAll(items, access);
+        if (!members.isEmpty() && members.stream().allMatch(member -> EventBusAddress.of(member) != null)) {
+            EventBusAddress.refuseHttpSettings(section);
+            accessValid = false;
+        }
         boolean lists = profile == null || vocabulary.listsMembers(profile, options.probeEvery() != null);
         DiscoverConfig discover = new DiscoverReader(files).read(section.find("discover"), access, lists);
         boolean discovers = discover != null && discover.hasSource();

@@ -69,6 +69,9 @@ final class HttpAddress {
 
     /** Whether two addresses ask the same server for the same thing. */
     static String identity(URI address) {
+        if (EventBusAddress.is(address)) {
+            return address.toString();
+        }
         int port = UrlHost.port(address) >= 0 ? UrlHost.port(address) : isHttps(address) ? 443 : 80;
         String target = address.getRawQuery() == null ? "" : '?' + address.getRawQuery();
         return (address.getScheme() + "://" + host(address)).toLowerCase(Locale.ROOT)

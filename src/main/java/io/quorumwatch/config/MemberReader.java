@@ -53,11 +53,14 @@ final class MemberReader {
         UrlSetting url = setting.isScalar() ? new UrlSetting(setting, false) : UrlSetting.find(section, "metrics");
         Setting address = url == null ? null : url.setting();
         Setting log = section.find("logs");
-        URI metrics = url == null ? null : url.read(files, path);
-        if (metrics != null && url != null && !url.inFile() && (inherited.speaksTls() || hasTls(section))) {
+        boolean onEventBus = url != null && !url.inFile() && EventBusAddress.isMeant(url.setting());
+        URI metrics = url == null ? null : onEventBus ? EventBusAddress.read(url.setting()) : url.read(files, path);
+        if (onEventBus) {
+            EventBusAddress.refuseHttpSettings(section);
+        } else if (metrics != null && url != null && !url.inFile() && (inherited.speaksTls() || hasTls(section))) {
             metrics = HttpAddress.parseValid(UrlHost.withScheme(url.setting().characters(), true), path);
         }
-        Access own = access.read(section, inherited, metrics);
+        Access own = onEventBus ? Access.PLAIN : access.read(section, inherited, metrics);
         LogSource logSource = log == null ? null : logs.read(log);
         String name = nameSetting == null ? nameOf(metrics, address, section) : names.read(nameSetting);
         if (address == null && log == null) {
@@ -89,7 +92,9 @@ final class MemberReader {
         if (metrics == null || address == null) {
             return null;
         }
-        return names.unique(UrlHost.memberName(metrics), address);
+        return names.unique(
+                EventBusAddress.is(metrics) ? EventBusAddress.memberName(metrics) : UrlHost.memberName(metrics),
+                address);
     }
 
     private String role(@Nullable Setting setting) {

@@ -40,7 +40,7 @@ public final class Urls {
 
     /** Returns the URL without credentials, and with its query and unknown path segments replaced. */
     public static String redact(URI url) {
-        return redact(url.toString());
+        return EventBusAddress.is(url) ? url.toString() : redact(url.toString());
     }
 
     /** Like {@link #redact(URI)}, for text that may be a malformed or relative URL. */

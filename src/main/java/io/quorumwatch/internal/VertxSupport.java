@@ -51,7 +51,9 @@ public final class VertxSupport {
     static @Nullable String check(ClassLoader loader) {
         String found = version(loader);
         // Looking for the class files spares an agent without PostgreSQL checks the loading of that client.
+        boolean hasPostgres = loader.getResource("io/vertx/pgclient/PgConnection.class") != null;
         List<String> absent = INTERNAL_TYPES.stream()
+                .filter(type -> hasPostgres || type.startsWith("io.vertx.core."))
                 .filter(type -> loader.getResource(type.replace('.', '/') + ".class") == null)
                 .toList();
         String versions = "found Vert.x " + found + ", but Quorumwatch supports " + SUPPORTED;

@@ -9,6 +9,7 @@ import io.quorumwatch.profile.etcd.EtcdDeriver;
 import io.quorumwatch.profile.interop.InteropDeriver;
 import io.quorumwatch.profile.mosaik.MosaikDeriver;
 import io.quorumwatch.profile.netsy.NetsyDeriver;
+import io.quorumwatch.profile.raft.ReplyValidator;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Signature;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -46,13 +48,14 @@ final class BuiltInProfiles {
             "zookeeper",
             "consul",
             "nomad",
-            "vault")));
+            "vault",
+            "raft")));
 
     /** The names that a user's profile cannot take. It replaces any other built-in profile, whose name was free in earlier releases. */
     static final Set<String> RESERVED =
             Set.of("base", "raft", "etcd", "interop", "mosaik", "netsy", "zipnet", "zksync");
 
-    /** The profiles that can only be extended. */
+    /** The profiles that are meant to be extended. */
     static final Set<String> BASES = Set.of("base", "raft");
 
     /** The more specific comes first. They are not in the profile files, so that an agent parses only the profiles that it uses. */
@@ -116,6 +119,7 @@ final class BuiltInProfiles {
             case "zksync" ->
                 new Derivers(
                         ZksyncDeriver.FAMILIES, false, (kind, cluster, others) -> new ZksyncDeriver(kind, cluster));
+            case "raft" -> new Derivers(List.of(), false, (kind, cluster, others) -> new ReplyValidator());
             case "vault" -> new Derivers(List.of(), false, (kind, cluster, others) -> new LeaderAddressDeriver());
             case "zookeeper" ->
                 new Derivers(List.of(), false, (kind, cluster, others) -> new ZooKeeperDeriver(cluster));
@@ -143,11 +147,20 @@ final class BuiltInProfiles {
 
     static Profile profile(String name) {
         try {
-            return PARSED.computeIfAbsent(
-                    name, unused -> Profiles.build(layer(name).chain(base -> layer(base.text()))));
+            return PARSED.computeIfAbsent(name, unused -> Profiles.build(chain(name)));
         } catch (ProfileNode.Invalid e) {
             throw new InvalidProfileException(e.problem().oneLine());
         }
+    }
+
+    /** A base reads nothing by itself. As a cluster's profile, it gets the sources in {@code NAME-reply.yaml}. */
+    private static List<ProfileLayer> chain(String name) {
+        List<ProfileLayer> chain = new ArrayList<>(layer(name).chain(base -> layer(base.text())));
+        ProfileNode reply = resource(name, "-reply.yaml");
+        if (reply != null) {
+            chain.add(new ProfileLayer(name, reply));
+        }
+        return chain;
     }
 
     /** Loads {@code NAME.yaml} from the folder {@code NAME}, with {@code NAME-runbook.yaml} and {@code NAME-recovery.yaml} if they exist. */

@@ -29,7 +29,7 @@ public record ProfileMatch(String profile, @Nullable String role) {
     /** The built-in profiles whose YAML names all that they read. Each is recognized by {@link #of(String, Look)}. */
     public static List<String> declarative() {
         return BuiltInProfiles.NAMES.stream()
-                .filter(name -> isDeclarative(BuiltInProfiles.profile(name)))
+                .filter(name -> !BuiltInProfiles.BASES.contains(name) && isDeclarative(BuiltInProfiles.profile(name)))
                 .toList();
     }
 

@@ -37,7 +37,9 @@ final class ReadinessRules {
         Serving serving = cluster.serving(member.name(), now);
         Serving state = serving.serves() ? Objects.requireNonNullElse(lastingFailure(), serving) : serving;
         if (state.serves()) {
-            return new MemberReadiness(state, null);
+            boolean unproven = ReportedPeers.lacksContact(cluster, member)
+                    && !cluster.service(now).ready();
+            return new MemberReadiness(unproven ? Serving.UNKNOWN : state, null);
         }
         if (isReplacedPrimary()) {
             return new MemberReadiness(state.fails() ? state : new Serving(Reason.CUT_OFF, state.since()), null);

@@ -77,7 +77,7 @@ final class ServiceEvidence {
         boolean advances = member.up()
                 && (member.increase(Signal.COMMIT_INDEX) > 0 || member.increase(Signal.ROUNDS_FINALIZED) > 0);
         boolean active = advances || member.passesConsensusCheck();
-        if (!hasQuorum(member)) {
+        if (!hasQuorum(member) || (!active && ReportedPeers.lacksContact(cluster, member))) {
             return Proof.NONE;
         }
         List<ObservedMember> leaders =
@@ -177,6 +177,7 @@ final class ServiceEvidence {
                 .map(ObservedMember::name)
                 .toList();
         if (members.isEmpty()
+                || ReportedPeers.leaveServiceOpen(cluster, now)
                 || (!isLockFree()
                         && !survivorsLackPrimary()
                         && cluster.picture(now).couldServe(unseen, plan.serviceNeeds()))) {

@@ -136,6 +136,7 @@ public final class AgentRuntime {
             List<Routes> routes,
             WatcherRegistry registered,
             @Nullable FleetTransport transport) {
+        Prerequisites.check(config, profiles, transport != null);
         this.clock = clock;
         this.profiles = profiles;
         this.registered = registered;
@@ -212,7 +213,8 @@ public final class AgentRuntime {
                         new WatcherScheduler(registered, outputs.clusterSnapshots(), outputs.barrier(), clock)))
                 .compose(done -> parts.startTogether(http.services()))
                 .compose(done -> fleet == null ? Future.succeededFuture() : fleet.start(owner, parts))
-                .compose(done -> parts.start(new ClusterEndpoint(this::health, this::openIncidents)))
+                .compose(done ->
+                        parts.start(new ClusterEndpoint(this::health, this::openIncidents, http.hosted()::members)))
                 .compose(done -> parts.startTogether(http.guard()))
                 .compose(done -> ifServing(face::prepare))
                 .onSuccess(done -> parts.detachFrom(owner))
@@ -301,7 +303,8 @@ public final class AgentRuntime {
     public Future<Void> reload(AgentConfig next, @Nullable WebConfig nextWeb) {
         return OnContext.run(
                 context(),
-                () -> started.compose(begun ->
+                () -> started.andThen(begun -> Prerequisites.check(next, profiles, fleet != null))
+                        .compose(begun ->
                                 ifServing(() -> nextWeb == null ? Future.succeededFuture() : face.change(nextWeb)))
                         .compose(changed -> {
                             logRestartKeys(next, nextWeb);

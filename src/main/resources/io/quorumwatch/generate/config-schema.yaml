@@ -162,7 +162,7 @@ member:
   type: [object, string]
   keys:
     name: {is: text, description: "The member label. Default: host:port."}
-    metrics: {is: text, description: "URL to scrape. Without a path, the profile's path is added."}
+    metrics: {is: text, description: "URL to scrape. Without a path, the profile's path is added. An embedded agent also takes eventbus:ADDRESS."}
     url-file: {is: text, description: "File that contains the URL, instead of metrics."}
     role: {is: text, description: "One of the profile's roles, such as learner."}
     logs: {is: logs, description: "The member's log, from exactly one source."}

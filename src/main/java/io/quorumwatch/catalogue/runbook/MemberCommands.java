@@ -2,6 +2,7 @@ package io.quorumwatch.catalogue.runbook;
 
 import static io.quorumwatch.catalogue.runbook.ShellText.quote;
 
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import java.net.URI;
@@ -23,6 +24,7 @@ final class MemberCommands {
     private final @Nullable String unit;
     private final @Nullable String logFile;
     private final boolean scraped;
+    private final boolean onEventBus;
 
     /** The arguments of {@code kubectl} that name the member's pod; null if it is not one. */
     private final @Nullable String pod;
@@ -37,7 +39,8 @@ final class MemberCommands {
         authority = hostName == null ? null : hostName + ":" + Objects.requireNonNullElse(port, "443");
         unit = logSetting(member, "unit");
         logFile = logSetting(member, "path");
-        scraped = address != null;
+        onEventBus = EventBusAddress.of(member) != null;
+        scraped = address != null && !onEventBus;
         pod = member.pod() == null ? null : "-n " + quote(member.pod().namespace()) + " " + quote(name);
     }
 
@@ -51,6 +54,7 @@ final class MemberCommands {
         unit = null;
         logFile = null;
         scraped = true;
+        onEventBus = false;
         pod = null;
     }
 
@@ -65,7 +69,7 @@ final class MemberCommands {
 
     /** Empty for a member that is named after its host. */
     String onHost() {
-        return pod != null || name.equals(host) || name.startsWith(host + ":") ? "" : " on " + host;
+        return pod != null || onEventBus || name.equals(host) || name.startsWith(host + ":") ? "" : " on " + host;
     }
 
     /** The scrape URL without its secrets. */

@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.DurationText;
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.MemberConfig;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -89,7 +90,10 @@ public final class StepTemplate {
     }
 
     /** Renders a template of the remedy with this key. */
-    public String render(String key, String template) {
+    public String render(String key, String original) {
+        boolean onEventBus =
+                member == null ? EventBusAddress.isUsedBy(plan.cluster()) : EventBusAddress.of(member) != null;
+        String template = onEventBus ? EventBusSteps.adapt(original) : original;
         String text = ASIDE.matcher(
                         commands.onHost().isEmpty() ? template.replace("{member} on {host}", "{member}") : template)
                 .replaceAll(aside -> clause(aside.group(1)) == null && value(key, aside.group(1)) == null

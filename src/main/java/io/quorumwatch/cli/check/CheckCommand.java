@@ -8,6 +8,7 @@ import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.cli.console.SyntaxOnlyOption;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.WebConfigLoader;
 import java.nio.file.Path;
@@ -70,7 +71,7 @@ public final class CheckCommand implements Callable<Integer> {
             ConfigWarning.of(config, Instant.now(), Runtime.getRuntime().maxMemory())
                     .forEach(report::warned);
             if (live) {
-                valid = new ScrapedLook(report).lookAtAll(config);
+                valid = new ScrapedLook(report).lookAtAll(EventBusAddress.refuseStandalone(config, path));
                 if (!format.isJson()) {
                     console.out()
                             .printf(

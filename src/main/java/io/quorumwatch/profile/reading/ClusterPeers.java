@@ -11,6 +11,7 @@ import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.state.ReportedPeers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -215,10 +216,25 @@ final class ClusterPeers {
             }
             derived = names.byName(health);
         } else {
-            derived = links.of(name, listed, now);
+            derived = lacksPeers(links.leader(now)) ? null : links.of(name, listed, now);
         }
         signals.set(Signal.BONDS, derived == null ? Double.NaN : Collections.frequency(derived.values(), true));
         return derived == null ? Map.of() : derived;
+    }
+
+    /** Whether links need the leader's list of peers, and that is missing or has an id that may belong to a member which it seems to lack. */
+    private boolean lacksPeers(@Nullable Follower leader) {
+        if (leader == null || members.size() < 2 || !ReportedPeers.areRequired(profile.catalogue())) {
+            return false;
+        }
+        Set<String> connected = leader.report.health().keySet();
+        boolean hasStranger =
+                !members.keySet().stream().map(this::idOf).toList().containsAll(connected);
+        boolean hasUnidentified = members.entrySet().stream()
+                .anyMatch(each -> !each.getValue().equals(leader)
+                        && names.identityOf(each.getKey()) == null
+                        && !connected.contains(each.getKey()));
+        return !leader.signals.has(ReportedPeers.SIGNAL) || (hasStranger && hasUnidentified);
     }
 
     /** {@code NaN} if both indexes are current, because the rules compare those themselves. */

@@ -214,15 +214,11 @@ public final class ClusterReader implements LookReader {
         }
         PageIndex page = PageIndex.of(profile.json().addTo(look.page(), look.responses()), network);
         String other = Signature.otherProfile(signatures, profile.deriver(), page);
-        String notJson = look.failure() == null ? profile.json().unreadable(look.responses()) : null;
-        if (other != null || notJson != null) {
+        String malformed = look.failure() == null ? whyMalformed(look) : null;
+        if (other != null || malformed != null) {
             RequestFailure cause = other != null
                     ? RequestFailure.ofOtherProfile(other)
-                    : RequestFailure.of(
-                            RequestFailure.Kind.BAD_RESPONSE,
-                            "the response to request " + notJson + " "
-                                    + Objects.requireNonNull(look.responses().get(notJson))
-                                            .whyUnparsed());
+                    : RequestFailure.of(RequestFailure.Kind.BAD_RESPONSE, malformed);
             return read(
                     Look.failed(look.watched(), look.member(), look.askedAt(), look.answeredAt(), cause, look.extra()));
         }
@@ -269,6 +265,15 @@ public final class ClusterReader implements LookReader {
                         : Urls.scrub(derivation.complaint(), look.member().metrics()),
                 status(look, listed, attributes(member, page)));
         return deriver.enrich(reading, look, page);
+    }
+
+    private @Nullable String whyMalformed(Look scrape) {
+        String notJson = profile.json().unreadable(scrape.responses());
+        return notJson == null
+                ? deriver.whyMalformed(scrape)
+                : "the response to request " + notJson + " "
+                        + Objects.requireNonNull(scrape.responses().get(notJson))
+                                .whyUnparsed();
     }
 
     private static MemberStatus status(

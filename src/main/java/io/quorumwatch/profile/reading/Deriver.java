@@ -25,6 +25,11 @@ public interface Deriver {
     /** Takes in the pages of one cluster in their order. */
     Derivation derive(Look look, PageIndex page, boolean restarted);
 
+    /** Returns what is wrong with a response that could be parsed, which fails the scrape; null if nothing is. */
+    default @Nullable String whyMalformed(Look scrape) {
+        return null;
+    }
+
     /** How the members are probed beside the scrape. */
     default ProbePlan probes() {
         return ProbePlan.CONNECTION_ONLY;

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.source.rpc.CheckpointExchange;
@@ -20,7 +21,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Owns the {@link ScrapeLoop} of each member of one cluster. It starts all of them at every tick, and at once when a member closes its
+ * Owns the {@link MemberLoop} of each member of one cluster. It starts all of them at every tick, and at once when a member closes its
  * connection unexpectedly. A slow member misses the next tick, and delays no other.
  */
 final class ClusterScraper extends VerticleBase {
@@ -35,7 +36,7 @@ final class ClusterScraper extends VerticleBase {
     private final IntakePools pools;
     private final ScrapeSettings settings;
     private final ScrapeSchedule schedule;
-    private final List<ScrapeLoop> members = new ArrayList<>();
+    private final List<MemberLoop> members = new ArrayList<>();
     private @Nullable Running running;
 
     /** What exists between start and stop. */
@@ -86,8 +87,8 @@ final class ClusterScraper extends VerticleBase {
         addMembers(shared);
         PollLoop loop = schedule.start(
                 cluster,
-                () -> members.stream().allMatch(ScrapeLoop::responds),
-                () -> members.forEach(ScrapeLoop::tick));
+                () -> members.stream().allMatch(MemberLoop::responds),
+                () -> members.forEach(MemberLoop::tick));
         running = new Running(pages, shared, loop);
         return vertx.eventBus()
                 .localConsumer(Addresses.refresh(cluster.name()), this::refresh)
@@ -95,7 +96,7 @@ final class ClusterScraper extends VerticleBase {
     }
 
     private void refresh(Message<Object> request) {
-        Future.join(members.stream().map(ScrapeLoop::refresh).toList()).onComplete(done -> request.reply(null));
+        Future.join(members.stream().map(MemberLoop::refresh).toList()).onComplete(done -> request.reply(null));
     }
 
     /**
@@ -134,7 +135,11 @@ final class ClusterScraper extends VerticleBase {
     private void addMembers(ScrapeLoop.Shared shared) {
         for (MemberConfig member : cluster.members()) {
             boolean known = members.stream().anyMatch(watched -> watched.scrapes(member));
-            if (member.metrics() != null && !known) {
+            String address = EventBusAddress.of(member);
+            if (address != null && !known) {
+                members.add(new EventBusLoop(
+                        shared, member, new EventBusFetcher(vertx.eventBus(), shared.fetching(), member, address)));
+            } else if (member.metrics() != null && !known) {
                 Inquiry inquiry = reader.inquiry(member);
                 if (follower != null && inquiry != null) {
                     inquiry = follower.add(member, Endpoint.of(member), inquiry);
@@ -151,7 +156,7 @@ final class ClusterScraper extends VerticleBase {
             return Future.succeededFuture();
         }
         stopping.loop().stop();
-        members.forEach(ScrapeLoop::stop);
+        members.forEach(MemberLoop::stop);
         pools.leave(stopping.pages());
         Future<Void> closed = stopping.shared()
                 .fetching()
@@ -162,6 +167,6 @@ final class ClusterScraper extends VerticleBase {
 
     /** When one member may have died, the others show what that means for the cluster. */
     private void scrapeAllExtra() {
-        members.forEach(ScrapeLoop::scrapeExtra);
+        members.forEach(MemberLoop::scrapeExtra);
     }
 }

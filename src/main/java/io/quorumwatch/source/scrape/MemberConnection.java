@@ -67,7 +67,7 @@ final class MemberConnection {
         this.connector = connector;
         this.intakes = intakes;
         this.clock = clock;
-        deadline = new Deadline(timers, clock, new Deadline.Grace(MAX_LAG, EXTENSION, overloaded), this::onTimeout);
+        deadline = new Deadline(timers, clock, grace(overloaded), this::onTimeout);
     }
 
     /** The handler runs when the member closes the idle connection without having announced it. */
@@ -211,5 +211,9 @@ final class MemberConnection {
         if (closing != null) {
             var unused = closing.connection().close();
         }
+    }
+
+    static Deadline.Grace grace(BooleanSupplier overloaded) {
+        return new Deadline.Grace(MAX_LAG, EXTENSION, overloaded);
     }
 }

@@ -20,10 +20,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Scrapes one member. {@link #scrape} is the whole job, and the rest decides when it runs: at each tick, after an unexpected close, and on
+ * Scrapes one member over HTTP. {@link #scrape} is the whole job, and the rest decides when it runs: at each tick, after an unexpected close, and on
  * request. Scrapes never overlap. Used from one event loop only.
  */
-final class ScrapeLoop {
+final class ScrapeLoop implements MemberLoop {
 
     private static final Logger logger = LoggerFactory.getLogger(ScrapeLoop.class);
 
@@ -43,7 +43,35 @@ final class ScrapeLoop {
             PeerCertificates peers,
             UnaryOperator<Look> filter,
             ScrapeObserver observer,
-            Consumer<MemberReading> publisher) {}
+            Consumer<MemberReading> publisher) {
+
+        /** Reads the scrape, and passes it to the observer and the watchers. */
+        MemberReading publish(Look scrape, MemberFetcher.Result fetched) {
+            MemberReading reading = read(scrape);
+            observer.looked(scrape, fetched.bytes(), fetched.took());
+            observer.read(scrape, reading);
+            publisher.accept(reading);
+            return reading;
+        }
+
+        /** A bug in the reader fails only this scrape. Publishing nothing would look like a silent scrape.member(). */
+        private MemberReading read(Look scrape) {
+            try {
+                return fetching.reader().read(scrape);
+            } catch (RuntimeException bug) {
+                logger.error("look_reading_faulty", bug);
+                return MemberReading.failed(
+                        scrape.watched(),
+                        scrape.member().name(),
+                        scrape.member().role(),
+                        scrape.askedAt(),
+                        scrape.answeredAt(),
+                        Objects.requireNonNullElse(scrape.failure(), ScrapeFailure.INTERNAL),
+                        scrape.error(),
+                        scrape.extra());
+            }
+        }
+    }
 
     private final Shared shared;
     private final MemberConfig member;
@@ -92,11 +120,7 @@ final class ScrapeLoop {
             if (!stopped) {
                 Look scrape =
                         shared.filter().apply(fetched.scrape().withProbe(probe).withChecks(latestChecks()));
-                MemberReading reading = read(scrape);
-                shared.observer().looked(scrape, fetched.bytes(), fetched.took());
-                shared.observer().read(scrape, reading);
-                shared.publisher().accept(reading);
-                followUp(fetched.scrape(), reading);
+                followUp(fetched.scrape(), shared.publish(scrape, fetched));
             }
             return null;
         });
@@ -108,24 +132,6 @@ final class ScrapeLoop {
                 .filter(Objects::nonNull)
                 .map(fetcher.memberClock()::review)
                 .toList();
-    }
-
-    /** A bug in the reader fails only this scrape. Publishing nothing would look like a silent member. */
-    private MemberReading read(Look scrape) {
-        try {
-            return shared.fetching().reader().read(scrape);
-        } catch (RuntimeException bug) {
-            logger.error("look_reading_faulty", bug);
-            return MemberReading.failed(
-                    scrape.watched(),
-                    member.name(),
-                    member.role(),
-                    scrape.askedAt(),
-                    scrape.answeredAt(),
-                    Objects.requireNonNullElse(scrape.failure(), ScrapeFailure.INTERNAL),
-                    scrape.error(),
-                    scrape.extra());
-        }
     }
 
     /** A failure, recovery or restart brings probes, checks or another scrape forward. */
@@ -141,7 +147,8 @@ final class ScrapeLoop {
     }
 
     /** Starts the scheduled scrape, unless one is still running. */
-    void tick() {
+    @Override
+    public void tick() {
         if (ticked || !prober.addsInformation()) {
             start(false);
         } else {
@@ -156,26 +163,30 @@ final class ScrapeLoop {
     }
 
     /** Starts a scrape outside the schedule, at most once a second. */
-    void scrapeExtra() {
+    @Override
+    public void scrapeExtra() {
         if (!scraping && extraScrapes.take(clock.nanos())) {
             start(true);
         }
     }
 
     /** Probes and then scrapes. A member that times out is skipped, because extra scrapes would crowd out those that count as failures. */
-    Future<Void> refresh() {
+    @Override
+    public Future<Void> refresh() {
         fetcher.refresh();
         return timesOut() ? Future.succeededFuture() : prober.refresh().compose(probed -> request());
     }
 
     /** A pod's state may differ, so that an outage of the API server disturbs no connection or check. */
-    boolean scrapes(MemberConfig other) {
+    @Override
+    public boolean scrapes(MemberConfig other) {
         return member.isSameMember(other)
                 && (member.pod() == null || Endpoint.of(member).equals(Endpoint.of(other)));
     }
 
     /** Closes the connections. Nothing is published after this. */
-    void stop() {
+    @Override
+    public void stop() {
         stopped = true;
         fetcher.close();
         prober.stop();
@@ -235,7 +246,8 @@ final class ScrapeLoop {
         }
     }
 
-    boolean responds() {
+    @Override
+    public boolean responds() {
         return latest != null && latest.failure() == null;
     }
 

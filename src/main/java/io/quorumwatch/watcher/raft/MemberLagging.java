@@ -14,6 +14,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.watcher.rule.MemberRule;
 import java.time.Duration;
 import java.time.Instant;
@@ -83,8 +84,10 @@ final class MemberLagging implements MemberRule {
             return null;
         }
         // Every round is committed, so a leader that has finalized one would show an index if it exported any.
-        boolean notExported =
-                view.telling(Signal.COMMIT_INDEX, now) == 0 && leader.signals().get(Signal.ROUNDS_FINALIZED) > 0;
+        // A reply with peers has its index from the start.
+        boolean notExported = view.telling(Signal.COMMIT_INDEX, now) == 0
+                && (leader.signals().get(Signal.ROUNDS_FINALIZED) > 0
+                        || ReportedPeers.areRequired(view.plan().catalogue()));
         return notExported ? UnknownReason.NO_SIGNAL : UnknownReason.NO_COMMIT_YET;
     }
 

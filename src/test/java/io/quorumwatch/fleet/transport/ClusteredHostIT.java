@@ -4,6 +4,7 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.Agent;
+import io.quorumwatch.AgentOptions;
 import io.quorumwatch.Agents;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
@@ -14,6 +15,7 @@ import io.quorumwatch.config.FleetConfig.Endpoint;
 import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.example.FleetSubscriber;
 import io.quorumwatch.fleet.transport.hazelcast.FleetBus;
+import io.quorumwatch.subscriber.ClusterSubscription;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;
@@ -23,6 +25,9 @@ import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +95,33 @@ class ClusteredHostIT {
             Message<HealthReport> response = await(remote.eventBus().request(Addresses.healthRequest("failing"), null));
             assertThat(response.body().status()).isEqualTo(HealthStatus.NOT_READY);
         }
+    }
+
+    @Test
+    void scrapesAMemberOnAnotherNode() throws Exception {
+        Vertx host = join();
+        Vertx remote = join();
+        JsonObject reply =
+                JsonObject.of("role", "leader", "term", 1, "leader", "n1", "peers", JsonArray.of(), "commit_index", 4);
+        MessageConsumer<Object> adapter = remote.eventBus().consumer("orders.raft.n1", request -> request.reply(reply));
+        await(adapter.completion());
+        await(host.deployVerticle(
+                new Agent(new AgentOptions().addCluster("orders", "raft", "eventbus:orders.raft.n1"))));
+        List<String> reports = new CopyOnWriteArrayList<>();
+        ClusterSubscription.openWithMembers(
+                host, "orders", (report, members) -> reports.add(report.service() + " " + members.leader()));
+        Eventually.passes(
+                "the member leads",
+                Waiting.LIMIT,
+                () -> assertThat(reports).last().isEqualTo("SERVING n1"));
+
+        await(adapter.unregister());
+
+        Eventually.passes(
+                "the member is unseen",
+                Waiting.LIMIT,
+                () -> assertThat(reports).last().asString().startsWith("UNKNOWN"));
+        assertThat(reports).noneMatch(report -> report.startsWith("NOT_SERVING"));
     }
 
     private Vertx join() throws Exception {

@@ -1,0 +1,26 @@
+package io.quorumwatch.source.scrape;
+
+import io.quorumwatch.config.MemberConfig;
+import io.vertx.core.Future;
+
+/** Scrapes one member over some transport, and publishes its readings. Scrapes never overlap. Used from one event loop only. */
+interface MemberLoop {
+
+    /** Starts the scheduled scrape, unless one is still running. */
+    void tick();
+
+    /** Another member may have died, so a scrape outside the schedule is welcome. */
+    void scrapeExtra();
+
+    /** Completes when the member's reading is as fresh as it can be made. */
+    Future<Void> refresh();
+
+    /** Whether this loop can continue for the member after a reload. */
+    boolean scrapes(MemberConfig member);
+
+    /** Whether the latest scrape succeeded. */
+    boolean responds();
+
+    /** Nothing is published after this. */
+    void stop();
+}
