@@ -51,6 +51,7 @@
     <archunit.version>1.5.0</archunit.version>
     <japicmp.version>0.27.0</japicmp.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
+    <microraft.version>0.7</microraft.version>
     <jazzer.version>0.30.0</jazzer.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
     <jmh.version>1.37</jmh.version>
@@ -143,6 +144,15 @@
   </dependencyManagement>
 
   <dependencies>
+    <!-- A host ignores our managed versions, and would take Vert.x's older ones beside our databind and registry. -->
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+    </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
@@ -303,6 +313,13 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Only for the linter, which also compiles src/it/host. -->
+    <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft</artifactId>
+      <version>${microraft.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -8,26 +8,27 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
-  <dependencyManagement>
-    <dependencies>
-      <dependency>
-        <groupId>io.vertx</groupId>
-        <artifactId>vertx-stack-depchain</artifactId>
-        <version>@vertx.version@</version>
-        <type>pom</type>
-        <scope>import</scope>
-      </dependency>
-    </dependencies>
-  </dependencyManagement>
   <dependencies>
     <dependency>
       <groupId>io.quorumwatch</groupId>
       <artifactId>quorumwatch</artifactId>
       <version>@project.version@</version>
+      <exclusions>
+        <exclusion><groupId>io.vertx</groupId><artifactId>vertx-pg-client</artifactId></exclusion>
+        <exclusion><groupId>io.vertx</groupId><artifactId>vertx-mail-client</artifactId></exclusion>
+        <exclusion><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></exclusion>
+        <exclusion><groupId>com.esaulpaugh</groupId><artifactId>headlong</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-health-check</artifactId>
+      <version>@vertx.version@</version>
+    </dependency>
+    <dependency>
+      <groupId>io.microraft</groupId>
+      <artifactId>microraft</artifactId>
+      <version>@microraft.version@</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -58,7 +59,7 @@
             </goals>
             <configuration>
               <executable>${java.home}/bin/java</executable>
-              <timeout>120000</timeout>
+              <timeout>240000</timeout>
               <arguments>
                 <argument>-cp</argument>
                 <classpath/>

@@ -77,11 +77,20 @@ class EmbeddingExampleVertxTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"src/docs/java/embedding.md", "src/docs/java/watchers.md", "src/docs/java/event-bus.md"})
+    @ValueSource(
+            strings = {
+                "src/docs/java/embedding.md",
+                "src/docs/java/watchers.md",
+                "src/docs/java/event-bus.md",
+                "src/docs/java/raft.md"
+            })
     void everyJavaBlockOfThePageIsCompiled(Path page) throws IOException {
         String source = sourceOf(getClass())
                 + sourceOf(FleetSubscriber.class)
                 + sourceOf(ClusterFollower.class)
+                + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/StubbedAgentVertxTest.java"))
+                + Files.readString(Path.of("src/it/host/src/main/java/example/RaftAdapter.java"))
+                + Files.readString(Path.of("src/it/host/src/main/java/example/RaftGroupCheck.java"))
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/AgentOptionsVertxTest.java"))
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/RegisteredWatchersVertxTest.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/OwnWatcher.java"))

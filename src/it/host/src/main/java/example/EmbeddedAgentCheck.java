@@ -58,7 +58,7 @@ final class EmbeddedAgentCheck {
         }
     }
 
-    private static void expectStatus(URI url, int expected) throws IOException {
+    static void expectStatus(URI url, int expected) throws IOException {
         int status = ((HttpURLConnection) url.toURL().openConnection()).getResponseCode();
         if (status != expected) {
             throw new AssertionError("Expected " + expected + " from " + url + ", but the status was " + status);

@@ -17,6 +17,8 @@ public final class Host {
     public static void main(String[] arguments) throws Exception {
         EmbeddedAgentCheck.run();
         OwnWatcherCheck.run();
+        DependencyCheck.run();
+        RaftGroupCheck.run();
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Vertx vertx = Vertx.vertx();
         try {
