@@ -194,6 +194,21 @@ class EventBusMembersVertxTest {
     }
 
     @Test
+    void aBriefWaitForACommitIsNoOutage(Vertx vertx) throws Exception {
+        start(
+                vertx,
+                cluster(),
+                name -> healthy(name)
+                        .put("pending_proposals", 2)
+                        .put("commit_index", scrapes.get() / 12)
+                        .put("applied_index", scrapes.get() / 12));
+        awaitScrapes(48);
+
+        await(() -> assertThat(last().service()).isEqualTo(Impact.Service.SERVING));
+        assertThat(reports).allMatch(report -> report.incident() == null);
+    }
+
+    @Test
     void aCutOffLeaderIsNotReady(Vertx vertx) throws Exception {
         startHealthy(vertx);
 

@@ -76,6 +76,7 @@ final class RaftGroupCheck {
                 "a new leader",
                 update -> update.members().leader() != null
                         && !first.equals(update.members().leader())
+                        && update.report().service() == Impact.Service.SERVING
                         && update.members().states().get(first) == ClusterMembers.State.NOT_SERVING);
         EmbeddedAgentCheck.expectStatus(health.resolve("orders/members/" + first), 503);
         group.cutOff.clear();

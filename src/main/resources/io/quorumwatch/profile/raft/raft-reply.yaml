@@ -35,7 +35,8 @@ signals:
   commit-index: [{request: status, field: /commit_index}]
   majority-index: [{request: status, field: /commit_index, only-when-leading: true}]
   applied-index: [{request: status, field: /applied_index}]
-  proposals-pending: [{request: status, field: /pending_proposals}]
+  # A deposed leader may keep proposals that nobody will commit.
+  proposals-pending: [{request: status, field: /pending_proposals, only-when-leading: true}]
   rounds-finalized: [{request: status, field: /finalized_rounds}]
 peers:
   request: status
@@ -62,7 +63,7 @@ conditions:
   member-lagging: {blind-spot: Add `commit_index` to the reply.}
   history-diverging: {blind-spot: Add `role` and `commit_index` to the reply.}
   apply-stalled: {blind-spot: Add `commit_index` and `applied_index` to the reply.}
-  commit-frozen: {blind-spot: Add `commit_index` and `pending_proposals` to the reply.}
+  commit-frozen: {warning: 30s, blind-spot: Add `commit_index` and `pending_proposals` to the reply.}
   crash-loop: {blind-spot: Add `started_at` to the reply.}
   round-stall: &rounds {blind-spot: Add `finalized_rounds` to the reply.}
   round-slow: *rounds
