@@ -63,6 +63,8 @@ final class AgentScenarios {
         String file = "/etc/quorumwatch/secrets/etcd-client/untrusted";
         site.install("--set 'config.clusters[0].tls.cert-file=" + file + ".crt,config.clusters[0].tls.key-file=" + file
                 + ".key'");
+        // Until the guard's Service has an endpoint, the failure policy allows every eviction.
+        await("the guard answers a dry run", () -> site.dryRun("etcd-0").contains("denied the request"));
         long began = Time.now();
         site.observer.reset();
         site.refusedEvictions(Duration.ofSeconds(5), "etcd-0");
