@@ -29,7 +29,7 @@ public final class BondWatcher extends ConcernWatcher {
         QuorumHistory quorum = new QuorumHistory();
         return new RuleSet(Concern.BOND, quorum)
                 .onChange(
-                        new BondMissing(), // a member lacks a bond to a running peer, be it dropped or never made
+                        new BondMissing(), // one member has fewer bonds than running peers
                         new BondFlapping(), // a member keeps losing bonds
                         new Partition(), // a bond between two running members has dropped
                         new QuorumLost(quorum), // no majority of the voters is connected

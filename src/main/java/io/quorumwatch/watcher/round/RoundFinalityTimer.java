@@ -34,8 +34,8 @@ public final class RoundFinalityTimer extends ConcernWatcher {
             return rules;
         }
         return rules.continuously(
-                new RoundStall(rounds), // no round was final for three periods and a deadline
-                new RoundSlow(rounds), // rounds keep taking longer than a period and a deadline
+                new RoundStall(rounds), // no round was final for three periods and a round deadline
+                new RoundSlow(rounds), // rounds keep taking longer than a period and a fold deadline
                 new ParticipantsZero(rounds)); // rounds are final, but no client takes part
     }
 }

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/** True when the 95th percentile of the time between rounds has exceeded a period and a deadline for {@link Limit#SLOW_ROUNDS} rounds. */
+/** True when the 95th percentile of the time between rounds has exceeded a period and a fold deadline for {@link Limit#SLOW_ROUNDS} rounds. */
 record RoundSlow(RoundHistory rounds) implements Rule {
 
     @Override

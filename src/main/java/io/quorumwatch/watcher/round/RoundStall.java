@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * True when no round has become final for three round periods and one fold deadline. It is unknown if the agent could have missed a round.
+ * True when no round has become final for three round periods and one round deadline. It is unknown if the agent could have missed a round.
  */
 record RoundStall(RoundHistory rounds) implements Rule {
 
