@@ -58,6 +58,11 @@ patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, outage
   primary-without-lock, promotion-stuck, dcs-unreachable, patroni-stuck, sync-standby-missing,
   replica-not-streaming, replay-stalled, replay-behind, archive-failing, archive-behind,
   failover-paused]
+raft: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
+  partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
+  history-diverging, member-lagging, catch-up-stuck, commit-frozen, apply-stalled,
+  no-serving-member, member-not-serving, round-stall, round-slow, member-down, connections-failing,
+  certificate-expiring, member-unstable, crash-loop, watcher-blind, cluster-not-ready]
 vault: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
   history-diverging, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,

@@ -1150,14 +1150,14 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: rounds are slow{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: For 10 consecutive rounds, the 95th percentile of the time between rounds was above 5s (round-period + fold-deadline). This text quotes default thresholds; the cluster's may differ. Check the CPU load of the members and the latency between them. A round waits for the slowest. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: For 10 consecutive rounds, the 95th percentile of the time between rounds was above round-period + fold-deadline. This text quotes default thresholds; the cluster's may differ. Check the CPU load of the members and the latency between them. A round waits for the slowest. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchRoundStall
         expr: quorumwatch:condition_firing:alerting{condition="round-stall"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: no round was finalized in time{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: No round was finalized for 24s (3 × round-period + round-deadline). Check that there is one leader, that every member is running and that clients are sending. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: No round was finalized for 3 × round-period + round-deadline. Check that there is one leader, that every member is running and that clients are sending. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchRpcRateLimited
         expr: quorumwatch:condition_firing:alerting{condition="rpc-rate-limited"}
         labels:

@@ -62,7 +62,10 @@ conditions:
   partition: *peers
   member-lagging: {blind-spot: Add `commit_index` to the reply.}
   history-diverging: {blind-spot: Add `role` and `commit_index` to the reply.}
-  apply-stalled: {blind-spot: Add `commit_index` and `applied_index` to the reply.}
+  apply-stalled:
+    blind-spot: Add `commit_index` and `applied_index` to the reply.
+    remedy: Read the log of {member}, and take a thread dump to see what its state machine waits for.
+    action: {inspect: log}
   commit-frozen: {warning: 30s, blind-spot: Add `commit_index` and `pending_proposals` to the reply.}
   crash-loop: {blind-spot: Add `started_at` to the reply.}
   round-stall: &rounds {blind-spot: Add `finalized_rounds` to the reply.}
