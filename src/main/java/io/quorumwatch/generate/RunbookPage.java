@@ -159,7 +159,23 @@ public final class RunbookPage {
         heading("Cause: " + key);
         appliesTo(users);
         item("Meaning", users, rules -> causeSummary(key, rules));
+        item(
+                "Proof",
+                users,
+                rules -> proof(Objects.requireNonNull(runbook(rules).cause(key))));
         steps(key, users);
+    }
+
+    private static String proof(CauseSpec cause) {
+        String conditions = cause.when().stream()
+                .filter(cause::isProvenBy)
+                .sorted()
+                .map(condition -> "`" + condition + "`")
+                .collect(Collectors.joining(" or "));
+        if (conditions.isEmpty()) {
+            return Objects.requireNonNullElse(cause.proof(), "");
+        }
+        return (cause.proof() == null ? "" : cause.proof() + " Or ") + conditions + " fires.";
     }
 
     private void appliesTo(List<RuleSet> users) {

@@ -10,8 +10,6 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.SignalNeeds;
-import io.quorumwatch.catalogue.runbook.CauseSpec;
-import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.InvalidConfigException;
@@ -28,7 +26,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -44,7 +41,6 @@ import org.yaml.snakeyaml.Yaml;
 class ReferenceTablesTest {
 
     private static final String UNDESCRIBED = "DESCRIBE THIS";
-    private static final String GUESS = "None: it is always a guess.";
 
     private final Scope scope = Scope.builtIn();
 
@@ -69,7 +65,9 @@ class ReferenceTablesTest {
         conditions.forEach((key, variants) -> variants.forEach((defaults, users) -> {
             List<String> names =
                     users.stream().flatMap(rules -> rules.names().stream()).toList();
-            Stream<String> subject = Stream.of("`" + key + "`", profiles(names), meaning(plainest(users), key));
+            boolean first = defaults.equals(variants.keySet().iterator().next());
+            Stream<String> subject =
+                    Stream.of("`" + key + "`", profiles(names), first ? meaning(plainest(users), key) : "");
             table.append(row(Stream.concat(subject, defaults.stream()).toArray(String[]::new)));
         }));
         assertCurrent("reference/conditions.md", "conditions", table);
@@ -145,42 +143,14 @@ class ReferenceTablesTest {
                                 .filter(rules -> !rules.isAgent())
                                 .flatMap(rules -> rules.names().stream())
                                 .toList(),
-                        unused -> table("Cause", "Meaning", "Proof"))
+                        unused -> table("Cause", "Meaning"))
                 .append(row(
                         "`" + key + "`",
-                        RunbookPage.withCluster(RunbookPage.causeSummary(key, plainest(users)), null),
-                        proof(key, users))));
+                        RunbookPage.withCluster(RunbookPage.causeSummary(key, plainest(users)), null))));
         StringBuilder causes = new StringBuilder();
         byProfiles.forEach((names, rows) ->
                 causes.append("\n## In " + (names.isEmpty() ? "the agent" : profiles(names)) + "\n\n" + rows));
         assertCurrent("reference/causes.md", "causes", causes);
-    }
-
-    /** Where systems prove a cause differently, each proof names its systems. */
-    private String proof(String key, List<RuleSet> users) {
-        Map<String, List<String>> proofs = RuleSet.variants(
-                users.stream()
-                        .filter(rules -> !rules.isAgent() || users.size() == 1)
-                        .toList(),
-                rules -> List.of(proof(Runbook.of(rules.plan().catalogue()).cause(key))));
-        return proofs.entrySet().stream()
-                .map(proof -> (proofs.size() == 1 ? "" : "In " + profiles(proof.getValue()) + ": ") + proof.getKey())
-                .collect(Collectors.joining("<br>"));
-    }
-
-    private static String proof(CauseSpec spec) {
-        if (spec == null) {
-            return GUESS;
-        }
-        String conditions = spec.when().stream()
-                .filter(spec::isProvenBy)
-                .sorted()
-                .map(condition -> "`" + condition + "`")
-                .collect(Collectors.joining(" or "));
-        if (conditions.isEmpty()) {
-            return Objects.requireNonNullElse(spec.proof(), GUESS);
-        }
-        return (spec.proof() == null ? "" : spec.proof() + " Or ") + conditions + " fires.";
     }
 
     /** The profile whose terms are closest to those of the manual. */
