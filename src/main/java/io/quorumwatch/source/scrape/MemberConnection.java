@@ -50,6 +50,9 @@ final class MemberConnection {
     private boolean closed;
     private boolean everAccepted;
 
+    /** Whether the last attempt to connect found no host. */
+    private boolean unreached;
+
     /** The kernel needs three seconds to find that there is no route, so that result also stands for the timeouts that follow. */
     private RequestFailure connectTimeout = RequestFailure.CONNECT_TIMEOUT;
 
@@ -132,6 +135,7 @@ final class MemberConnection {
 
     private void onConnected(Connector.Opened opened) {
         connecting = false;
+        unreached = false;
         connectTimeout = RequestFailure.CONNECT_TIMEOUT;
         open = opened;
         sentHeaders = opened.request().getHeaders();
@@ -148,6 +152,7 @@ final class MemberConnection {
         RequestFailure classified = Failure.classify(thrown);
         RequestFailure failure = classified.kind() == Kind.CONNECT_TIMEOUT ? connectTimeout : classified;
         connectTimeout = failure.kind() == Kind.UNREACHABLE ? failure : RequestFailure.CONNECT_TIMEOUT;
+        unreached = failure.kind() == Kind.CONNECT_TIMEOUT || failure.kind() == Kind.UNREACHABLE;
         // A frozen server times out in the handshake. Whether that or an extended deadline comes first is chance.
         fail(failure.kind() == Kind.TIMEOUT ? RequestFailure.TIMEOUT : failure);
     }
@@ -163,7 +168,8 @@ final class MemberConnection {
 
     private void onTimeout() {
         // With TLS, the server may have accepted the connection and hang in the handshake.
-        fail(connecting && !target.tls() ? connectTimeout : RequestFailure.TIMEOUT);
+        // Only the end of an attempt tells, so the previous attempt stands for this one.
+        fail(connecting && (unreached || !target.tls()) ? connectTimeout : RequestFailure.TIMEOUT);
     }
 
     private void onEnded(Fetched fetched, @Nullable HttpClientResponse response) {

@@ -6,12 +6,24 @@ import static io.quorumwatch.source.scrape.ScrapeFixture.cluster;
 import static io.quorumwatch.source.scrape.ScrapeFixture.scraping;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.RequestFailure.Kind;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.junit5.VertxExtension;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -51,6 +63,30 @@ class FailedScrapesVertxTest {
 
         assertThat(describe(scraper.nextLook("m"))).isEqualTo(expected);
         assertThat(describe(scraper.nextLook("m"))).isEqualTo(expected);
+    }
+
+    /** Linux drops connection attempts while a listener's backlog is full, as the network does for a host that is gone. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aVanishedTlsHostDoesNotAlternateWithAnOpenPort(Vertx vertx) throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket listener = new ServerSocket(0, 1, loopback);
+                Socket unusedFirst = new Socket(loopback, listener.getLocalPort());
+                Socket unusedSecond = new Socket(loopback, listener.getLocalPort())) {
+            URI url =
+                    new URI("https", null, loopback.getHostAddress(), listener.getLocalPort(), "/metrics", null, null);
+            MemberConfig member = new MemberConfig("m", "server", url, MemberConfig.Access.PLAIN, null);
+            ScrapeFixture scraper = scraping(vertx, cluster("acme", OFTEN, Duration.ofMillis(100), member));
+            List<Kind> kinds = new ArrayList<>();
+            for (int scrape = 0; scrape < 200 && kinds.size() < 6; scrape++) {
+                Kind kind = scraper.nextLook("m").cause().kind();
+                if (kind == Kind.CONNECT_TIMEOUT || !kinds.isEmpty()) {
+                    kinds.add(kind);
+                }
+            }
+
+            assertThat(kinds).containsOnly(Kind.CONNECT_TIMEOUT);
+        }
     }
 
     private static String describe(Look scrape) {
