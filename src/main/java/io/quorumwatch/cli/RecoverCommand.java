@@ -1,8 +1,6 @@
 package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumwatch.bus.Prose;
-import io.quorumwatch.catalogue.runbook.ShellText;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Complaints;
@@ -46,8 +44,7 @@ final class RecoverCommand implements Callable<Integer> {
             names = "--intact",
             split = ",",
             paramLabel = "MEMBER",
-            description =
-                    "Survivors that have their data but cannot respond, for example after a restart without a quorum")
+            description = "Survivors that have their data but cannot respond, or differ from what the agent remembers")
     private List<String> intact = new ArrayList<>();
 
     @Option(
@@ -116,17 +113,17 @@ final class RecoverCommand implements Callable<Integer> {
         } catch (CommandFailure unavailable) {
             return List.of();
         }
-        List<String> missing =
-                response.path("missing").valueStream().map(JsonNode::asText).toList();
-        if (missing.isEmpty() || response.path("reason").asText().equals("no-plan")) {
+        if (response.path("missing").isEmpty()
+                || response.path("reason").asText().equals("no-plan")) {
             return List.of();
         }
-        String lost = "--lost " + ShellText.quote(String.join(",", missing));
+        // Only the operator can tell a lost member from a survivor that does not respond.
+        String lost = "--lost MEMBERS";
         return List.of(
                 "",
-                "Bring " + Prose.list(missing)
-                        + " back if you can. Only if the data there is gone for good, print a recovery plan"
-                        + (agent.given() ? ", adding your options for the agent:" : ":"),
+                "A member that does not respond may still have its data, so bring back what you can.",
+                "Only if some members' data is gone for good, print a recovery plan. Name those in --lost, and silent survivors in --intact"
+                        + (agent.given() ? ", and add your options for the agent:" : ":"),
                 "  quorumwatch recover " + (cluster.startsWith("-") ? lost + " -- " + cluster : cluster + " " + lost));
     }
 
@@ -145,18 +142,23 @@ final class RecoverCommand implements Callable<Integer> {
                 + (unmanaged ? "&unmanaged=true" : "");
     }
 
+    private static void printLinks(JsonNode plan, PrintWriter out) {
+        plan.path("links")
+                .forEach(link -> out.println("- " + link.path("title").asText() + ": "
+                        + link.path("url").asText()));
+    }
+
     private void print(JsonNode plan, PrintWriter out) {
         String message = plan.path("message").asText();
         if (plan.path("refused").asBoolean()) {
             out.println("No plan for " + cluster + " (" + plan.path("reason").asText() + "). " + message);
+            printLinks(plan, out);
             return;
         }
         out.println("Plan for " + cluster + ": " + message);
         out.println();
         plan.path("facts").forEach(fact -> out.println("- " + fact.asText()));
-        plan.path("links")
-                .forEach(link -> out.println("- " + link.path("title").asText() + ": "
-                        + link.path("url").asText()));
+        printLinks(plan, out);
         if (plan.path("steps").isEmpty()) {
             return;
         }

@@ -7,6 +7,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,16 +17,28 @@ final class DataCheck {
     /** What a member's last successful scrape shows. */
     enum Result {
         DATA,
-        /** No data, or another cluster's. */
-        OTHER,
-        UNKNOWN
+        /** It has no data, far less than another member has now, or far less than it had while the agent watched. */
+        EMPTY,
+        /** It differs from what the agent remembers, which may be outdated. */
+        CHANGED,
+        UNKNOWN;
+
+        boolean isOther() {
+            return this == EMPTY || this == CHANGED;
+        }
     }
 
+    /** The position of a store without writes is at most this. */
+    private static final long FIRST_POSITION = 1;
+
+    private final Set<String> confirmed;
     private final LastKnownMembers lastKnown;
     private final RecoveryBook.Data data;
     private final List<ObservedMember> responding;
 
-    DataCheck(LastKnownMembers lastKnown, ClusterState state, Instant now) {
+    /** The operator has confirmed that some members have the data, which overrules what the agent only remembers of them. */
+    DataCheck(LastKnownMembers lastKnown, Set<String> confirmed, ClusterState state, Instant now) {
+        this.confirmed = confirmed;
         this.lastKnown = lastKnown;
         data = RecoveryBook.of(state.plan().catalogue()).data();
         responding = state.members().stream()
@@ -44,17 +57,43 @@ final class DataCheck {
     Result of(ObservedMember member) {
         LastKnownMembers.Entry known = lastKnown.entry(member.name());
         Long position = position(member);
-        if (differ(known.id(), id(member))
-                || differ(knownCluster(known), cluster(member))
-                || (data.present() != null && member.signals().get(data.present()) == 0)) {
-            return Result.OTHER;
+        if (isEmpty(member, known, position)) {
+            return Result.EMPTY;
         }
-        if (position == null) {
-            return data.present() != null && member.signals().isTrue(data.present()) ? Result.DATA : Result.UNKNOWN;
+        if (!confirmed.contains(member.name()) && hasChanged(member, known, position)) {
+            return Result.CHANGED;
         }
-        return position == 0 || hasFallen(known.position(), position) || servesOlderData(member, position)
-                ? Result.OTHER
-                : Result.DATA;
+        return position != null || (data.present() != null && member.signals().isTrue(data.present()))
+                ? Result.DATA
+                : Result.UNKNOWN;
+    }
+
+    private boolean isEmpty(ObservedMember member, LastKnownMembers.Entry known, @Nullable Long position) {
+        if (data.present() != null && member.signals().get(data.present()) == 0) {
+            return true;
+        }
+        return position != null
+                && (position == 0
+                        || servesOlderData(member, position)
+                        || (hasFallen(known.position(), position)
+                                && (position <= FIRST_POSITION || isWatchedSince(member, known))));
+    }
+
+    private boolean hasChanged(ObservedMember member, LastKnownMembers.Entry known, @Nullable Long position) {
+        if (differ(knownCluster(known), cluster(member))
+                || (position != null && hasFallen(known.position(), position))) {
+            return true;
+        }
+        // A member that was rebuilt while the agent was away has another id, and continues the log.
+        boolean continuesLog = position != null && known.position() != null && position >= known.position();
+        boolean rebuiltUnseen = continuesLog && !isWatchedSince(member, known) && !isLed(member);
+        return differ(known.id(), id(member)) && !rebuiltUnseen;
+    }
+
+    /** False for an entry from before the agent restarted or took the cluster over. */
+    private static boolean isWatchedSince(ObservedMember member, LastKnownMembers.Entry known) {
+        Instant first = member.connectivity().firstSuccessAt();
+        return first != null && known.seenAt() != null && !known.seenAt().isBefore(first);
     }
 
     /** A member that the agent has never seen is compared with the others. */
@@ -86,9 +125,11 @@ final class DataCheck {
                 .toList();
     }
 
-    /** Whether it leads or hears a leader. */
+    /** Whether it leads or hears a leader. A learner holds no elections, so it keeps reporting a leader that is gone. */
     static boolean isLed(ObservedMember member) {
-        return leads(member) || member.signals().isTrue(Signal.HEARS_LEADER);
+        return leads(member)
+                || (member.signals().isTrue(Signal.HEARS_LEADER)
+                        && !member.signals().isTrue(Signal.LEARNER));
     }
 
     static boolean leads(ObservedMember member) {

@@ -6,6 +6,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,11 +16,15 @@ import org.jspecify.annotations.Nullable;
  * @param at the latest scrape that it includes
  * @param votes how many voters the cluster has, including any that the agent cannot name
  * @param leader the member that led last; null if none has been seen leading
+ * @param ledAt when it was last seen leading, and so when the roles were last confirmed; null if unknown
+ * @param severalAddresses whether a member has more than one peer address
  */
 public record LastKnownMembers(
         Instant at,
         int votes,
         @JsonSetter(nulls = Nulls.SET) @Nullable String leader,
+        @JsonSetter(nulls = Nulls.SET) @Nullable Instant ledAt,
+        @JsonSetter(nulls = Nulls.SET) boolean severalAddresses,
         List<Entry> members) {
 
     /** A member's place in the cluster's own list. */
@@ -40,6 +45,7 @@ public record LastKnownMembers(
      * @param url where its clients do
      * @param cluster the id of the cluster whose data it had
      * @param seenAt when it had that position
+     * @param movedFrom where the agent scraped it when it started at another address; null once it responds again
      */
     public record Entry(
             String member,
@@ -51,26 +57,27 @@ public record LastKnownMembers(
             @JsonSetter(nulls = Nulls.SET) @Nullable String url,
             @JsonSetter(nulls = Nulls.SET) @Nullable String cluster,
             @JsonSetter(nulls = Nulls.SET) @Nullable Long position,
-            @JsonSetter(nulls = Nulls.SET) @Nullable Instant seenAt) {
+            @JsonSetter(nulls = Nulls.SET) @Nullable Instant seenAt,
+            @JsonSetter(nulls = Nulls.SET) @Nullable String movedFrom) {
 
         static Entry unknown(String member) {
-            return new Entry(member, Role.NONE, null, null, null, null, null, null, null, null);
+            return new Entry(member, Role.NONE, null, null, null, null, null, null, null, null, null);
         }
 
         Entry with(Role next) {
-            return new Entry(member, next, identity, name, id, address, url, cluster, position, seenAt);
+            return new Entry(member, next, identity, name, id, address, url, cluster, position, seenAt, movedFrom);
         }
 
         Entry named(String configured) {
-            return new Entry(configured, role, identity, name, id, address, url, cluster, position, seenAt);
+            return new Entry(configured, role, identity, name, id, address, url, cluster, position, seenAt, movedFrom);
         }
 
         private Entry withoutPosition() {
-            return new Entry(member, role, identity, name, id, address, url, cluster, null, null);
+            return new Entry(member, role, identity, name, id, address, url, cluster, null, null, movedFrom);
         }
     }
 
-    static final LastKnownMembers EMPTY = new LastKnownMembers(Instant.EPOCH, 0, null, List.of());
+    static final LastKnownMembers EMPTY = new LastKnownMembers(Instant.EPOCH, 0, null, null, false, List.of());
 
     public LastKnownMembers {
         members = List.copyOf(members);
@@ -80,7 +87,7 @@ public record LastKnownMembers(
     public static @Nullable LastKnownMembers next(@Nullable LastKnownMembers stored, ClusterState state, Instant now) {
         return RecoveryBook.of(state.plan().catalogue()).plans().isEmpty()
                 ? null
-                : new LastKnownUpdate(stored == null ? EMPTY : stored, state, now).result();
+                : new LastKnownUpdate(stored == null ? EMPTY : stored, Set.of(), state, now).result();
     }
 
     /** Whether more than positions have changed. */
@@ -93,6 +100,8 @@ public record LastKnownMembers(
                 Instant.EPOCH,
                 votes,
                 leader,
+                null,
+                severalAddresses,
                 members.stream().map(Entry::withoutPosition).toList());
     }
 

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.recovery.DataCheck.Result;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,12 +34,12 @@ final class LastKnownUpdate {
     private final @Nullable ObservedMember leader;
     private final Map<String, Entry> entries = new LinkedHashMap<>();
 
-    LastKnownUpdate(LastKnownMembers stored, ClusterState state, Instant now) {
+    LastKnownUpdate(LastKnownMembers stored, Set<String> confirmed, ClusterState state, Instant now) {
         this.state = state;
-        DataCheck known = new DataCheck(stored, state, now);
+        DataCheck known = new DataCheck(stored, confirmed, state, now);
         boolean succeeded = hasSuccessor(stored, known);
         before = succeeded ? LastKnownMembers.EMPTY : stored;
-        check = succeeded ? new DataCheck(before, state, now) : known;
+        check = succeeded ? new DataCheck(before, confirmed, state, now) : known;
         List<ObservedMember> leaders = check.leaders();
         leader = leaders.size() == 1 ? leaders.get(0) : null;
     }
@@ -47,17 +49,19 @@ final class LastKnownUpdate {
         List<ObservedMember> responding = known.responding();
         List<ObservedMember> leaders =
                 responding.stream().filter(DataCheck::leads).toList();
-        if (leaders.size() != 1 || known.of(leaders.get(0)) != Result.OTHER) {
+        if (leaders.size() != 1 || !known.of(leaders.get(0)).isOther()) {
             return false;
         }
         if (responding.size() == state.membership().group().size()
-                && responding.stream().allMatch(DataCheck::isLed)) {
+                && responding.stream()
+                        .allMatch(member ->
+                                DataCheck.leads(member) || member.signals().isTrue(Signal.HEARS_LEADER))) {
             return true;
         }
         long highest = stored.members().stream()
                 .flatMap(entry -> Stream.ofNullable(entry.position()))
                 .reduce(0L, Math::max);
-        return responding.stream().allMatch(member -> known.of(member) == Result.OTHER)
+        return responding.stream().allMatch(member -> known.of(member).isOther())
                 && Objects.requireNonNullElse(known.position(leaders.get(0)), 0L) > highest;
     }
 
@@ -81,7 +85,23 @@ final class LastKnownUpdate {
                 .max(Comparator.naturalOrder())
                 .orElse(before.at());
         return new LastKnownMembers(
-                at, votes, leader == null ? before.leader() : leader.name(), List.copyOf(entries.values()));
+                at,
+                votes,
+                leader == null ? before.leader() : leader.name(),
+                leader == null ? before.ledAt() : at,
+                hasSeveralAddresses(),
+                List.copyOf(entries.values()));
+    }
+
+    private boolean hasSeveralAddresses() {
+        List<ObservedMember> listing = check.responding().stream()
+                .filter(member ->
+                        member.status().members() != null && !check.of(member).isOther())
+                .toList();
+        return listing.isEmpty()
+                ? before.severalAddresses()
+                : listing.stream()
+                        .anyMatch(member -> member.status().attributes().containsKey(Plan.SEVERAL_ADDRESSES));
     }
 
     private boolean isConfigured(Entry entry) {
@@ -92,7 +112,11 @@ final class LastKnownUpdate {
         Entry known = known(member);
         MemberReading reading = member.lastSuccess();
         Result found = check.of(member);
-        if (reading == null || member.loadBalanced() || (found == Result.OTHER && !hasJoined(member))) {
+        if (reading == null || member.loadBalanced() || (found.isOther() && !hasJoined(member))) {
+            return known;
+        }
+        if (!member.up() && known.seenAt() != null && !reading.answeredAt().isAfter(known.seenAt())) {
+            // The member list may have changed since that scrape.
             return known;
         }
         Map<String, String> attributes = member.status().attributes();
@@ -108,7 +132,8 @@ final class LastKnownUpdate {
                 first(attributes.get("url"), known.url()),
                 first(DataCheck.cluster(member), known.cluster()),
                 position == null ? known.position() : position,
-                position == null ? known.seenAt() : reading.answeredAt());
+                position == null ? known.seenAt() : reading.answeredAt(),
+                member.up() ? null : known.movedFrom());
     }
 
     /** A member that was renamed in the configuration keeps its entry. */
@@ -159,7 +184,7 @@ final class LastKnownUpdate {
             return null;
         }
         return (leader != null ? Stream.of(leader) : check.responding().stream())
-                .filter(member -> check.of(member) != Result.OTHER)
+                .filter(member -> !check.of(member).isOther())
                 .flatMap(member -> Stream.ofNullable(member.status().members()))
                 .max(Comparator.comparingInt(List::size))
                 .orElse(null);
@@ -173,6 +198,7 @@ final class LastKnownUpdate {
             return false;
         }
         return peer.name().equals(entry.member())
+                || peer.name().equals(entry.name())
                 || (peer.peerUrl() != null && peer.peerUrl().equals(entry.address()))
                 || (entry.identity() == null
                         && peer.peerUrl() != null
@@ -199,7 +225,15 @@ final class LastKnownUpdate {
                         entry.url(),
                         entry.cluster(),
                         entry.position(),
-                        entry.seenAt()));
+                        entry.seenAt(),
+                        movedFrom(entry, peer)));
+    }
+
+    private @Nullable String movedFrom(Entry entry, Peer peer) {
+        ObservedMember member = state.member(entry.member());
+        return member != null && !member.up() && peer.started() && DataCheck.differ(entry.address(), peer.peerUrl())
+                ? Sight.scrapedOrigin(member)
+                : entry.movedFrom();
     }
 
     private static Optional<Entry> only(List<Entry> entries, Predicate<Entry> filter) {

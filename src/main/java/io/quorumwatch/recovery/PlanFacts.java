@@ -1,33 +1,22 @@
 package io.quorumwatch.recovery;
 
-import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Prose;
-import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Data;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.recovery.Survey.Member;
-import io.quorumwatch.recovery.Survey.Sight;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** States what a plan keeps and what it may lose. */
-record PlanFacts(Survey survey, Data data, Instant now) {
-
-    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
-            .withZone(ZoneOffset.UTC);
+record PlanFacts(Survey survey, Data data) {
 
     List<String> of(Loss loss, Plan plan, Member source, ClusterSnapshot cluster) {
         List<String> facts = new ArrayList<>();
@@ -47,17 +36,19 @@ record PlanFacts(Survey survey, Data data, Instant now) {
             if (member.sight() == Sight.EMPTY) {
                 facts.add(member.name()
                         + " runs without the cluster's data. Anything that clients wrote to it is not kept.");
-            } else if (member.failure() != null && member.failure().kind() == RequestFailure.Kind.TIMEOUT) {
-                facts.add(member.name()
-                        + " does not respond, but its port was open. A process may still run there with its data.");
+            } else if (loss == Loss.REPLACE && member.known().seenAt() == null) {
+                facts.add("The agent has never seen the data of " + member.name()
+                        + ". If the others may have started empty, check"
+                        + " that they have your data before you replace it.");
+            } else if (loss == Loss.REPLACE) {
+                facts.add(member.name() + " was last seen at "
+                        + survey.dated(member.known().seenAt()) + ".");
             }
         }
-        if (losesWrites) {
-            survey.where(member -> !member.isListed() && member.responds())
-                    .forEach(
-                            member -> facts.add(
-                                    member.name()
-                                            + " responds, but the cluster had removed it, so the plan does not use its data. Keep a copy of it."));
+        if (losesWrites && survey.majority() > 0 && survey.known().leader() != null) {
+            facts.add(
+                    "The member list, and the ids and addresses of members that do not respond, were last confirmed at "
+                            + survey.dated(survey.known().ledAt()) + ".");
         }
         if (!survey.where(member -> member.lost() && member.sight() == Sight.SILENT)
                 .isEmpty()) {
@@ -90,7 +81,7 @@ record PlanFacts(Survey survey, Data data, Instant now) {
 
     private String lastSeen(Member member) {
         return member.name() + " was at " + data.name() + " " + member.known().position() + " when last seen, at "
-                + TIME.format(Objects.requireNonNull(member.known().seenAt()));
+                + survey.dated(member.known().seenAt());
     }
 
     private String gap() {
@@ -126,8 +117,8 @@ record PlanFacts(Survey survey, Data data, Instant now) {
                 .flatMap(entry -> Stream.ofNullable(entry.verdict().time(Figures.LAST_BACKUP_AT)))
                 .max(Comparator.naturalOrder())
                 .map(at -> "The newest backup is "
-                        + Durations.format(Math.max(0, Duration.between(at, now).toMillis())) + " old, from "
-                        + TIME.format(at) + ". It lacks every later write.")
+                        + survey.age(at) + " old, from "
+                        + Survey.time(at) + ". It lacks every later write.")
                 .orElse("The agent knows of no backup. A backup lacks every write since it was taken.");
     }
 }

@@ -6,12 +6,9 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Group;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Step;
 import io.quorumwatch.catalogue.runbook.ShellText;
-import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.recovery.Survey.Member;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.ObservedMember;
-import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +75,8 @@ final class PlanRenderer {
         // Members whose commands are the same share one step.
         Map<Optional<String>, List<Member>> byCommand = members.stream()
                 .collect(Collectors.groupingBy(
-                        member -> Optional.ofNullable(step.command()).map(template -> command(template, member)),
+                        member -> Optional.ofNullable(step.command())
+                                .map(template -> withFailure(command(template, member), step, member)),
                         LinkedHashMap::new,
                         Collectors.toList()));
         byCommand.forEach((command, group) -> rendered.add(new RecoveryAdvice.Step(
@@ -145,6 +143,12 @@ final class PlanRenderer {
                         name.equals("peers-json") ? peersJson(before) : word(before, name, member, text -> text));
     }
 
+    private String withFailure(String command, Step step, Member member) {
+        return step.otherwise() == null
+                ? command
+                : "( " + command + " ) || { echo " + ShellText.quote(text(step.otherwise(), member)) + " >&2; false; }";
+    }
+
     private String word(String before, String name, Member member, UnaryOperator<String> escape) {
         String value = value(name, member);
         return value == null
@@ -174,24 +178,19 @@ final class PlanRenderer {
             case "lost" -> Prose.list(Survey.names(survey.where(Member::lost)));
             case "survivors" -> Prose.list(Survey.names(survey.survivors()));
             case "cluster" -> state.plan().watched();
-            case "name" -> known.name();
+            case "name" ->
+                book.data().opaqueIdentity() && Objects.equals(known.name(), known.identity()) ? null : known.name();
             case "id" -> known.id() != null || !book.data().identityIsId() ? known.id() : known.identity();
             case "address" -> known.address();
-            case "url" -> known.url() != null || !book.data().scrapesClientUrl() ? known.url() : scrapedOrigin(member);
+            case "url" ->
+                known.url() != null || !book.data().scrapesClientUrl()
+                        ? known.url()
+                        : Sight.scrapedOrigin(state.member(member.name()));
             default ->
                 book.values().containsKey(name)
                         ? book.values().get(name)
                         : state.plan().text().render("{" + name + "}", null);
         };
-    }
-
-    private @Nullable String scrapedOrigin(Member member) {
-        return Optional.ofNullable(state.member(member.name()))
-                .map(ObservedMember::config)
-                .map(config -> config.metrics())
-                .flatMap(url -> UrlHost.origin(url.toString()))
-                .map(URI::toString)
-                .orElse(null);
     }
 
     /** For example, {@code ADDRESS_M2}. Names that differ only in punctuation get different variables. */

@@ -32,7 +32,7 @@ public record RecoveryAdvice(
         MAY_HOLD_DATA,
         /** A member that was not declared lost responds without the cluster's data. */
         EMPTY_MEMBER,
-        /** A member neither responds nor was declared lost or intact. */
+        /** A member is silent or not as the agent remembers it, and was declared neither lost nor intact. */
         UNDECLARED,
         UNKNOWN_VOTERS,
         HAS_LEADER,
@@ -69,6 +69,10 @@ public record RecoveryAdvice(
             @Nullable Control control,
             @Nullable String command,
             boolean repeat) {}
+
+    RecoveryAdvice withLinks(Map<String, String> upstream) {
+        return new RecoveryAdvice(reason, message, facts, upstream, variables, steps);
+    }
 
     public boolean refused() {
         return reason instanceof Refusal;

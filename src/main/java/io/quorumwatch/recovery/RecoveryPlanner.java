@@ -27,12 +27,10 @@ public final class RecoveryPlanner {
     private final RecoveryRequest request;
     private final RecoveryBook book;
     private final Survey survey;
-    private final Instant now;
 
     private RecoveryPlanner(ClusterSnapshot cluster, LastKnownMembers known, RecoveryRequest request, Instant now) {
         this.cluster = cluster;
         this.request = request;
-        this.now = now;
         book = RecoveryBook.of(cluster.state().plan().catalogue());
         survey = Survey.of(cluster.state(), known, request, now);
     }
@@ -52,12 +50,13 @@ public final class RecoveryPlanner {
         }
         if (!isCurrent(cluster, now)) {
             return Refusal.NOT_SCRAPED.because(
-                    "The agent has no current scrape of every member. Try again in a few seconds.");
+                    "The agent has no current scrape of every member. That ends within seconds of its start. If it lasts,"
+                            + " `quorumwatch status` shows what keeps the agent from scraping.");
         }
         return new RecoveryPlanner(cluster, known, request, now).advise();
     }
 
-    /** The listed members that do not respond, or respond without the cluster's data: those that the operator may declare lost. */
+    /** The listed members that do not respond, or respond without the cluster's data. That does not make them lost. */
     public static List<String> missing(ClusterState state, LastKnownMembers known, Instant now) {
         RecoveryRequest nothing = new RecoveryRequest(List.of(), List.of(), null, false, false);
         return Survey.names(
@@ -76,7 +75,8 @@ public final class RecoveryPlanner {
     }
 
     private static RecoveryAdvice noPlan(ClusterSnapshot cluster) {
-        return Refusal.NO_PLAN.because("The profile " + cluster.profile() + " has no plan for this case.");
+        return Refusal.NO_PLAN.because("The profile " + cluster.profile()
+                + " has no plan for this case. Copy the data that is left, and follow the system's own documentation.");
     }
 
     private RecoveryAdvice advise() {
@@ -91,7 +91,13 @@ public final class RecoveryPlanner {
                         && verdict.state() != VerdictState.UNKNOWN
                         && survey.survivors().stream()
                                 .anyMatch(member -> member.name().equals(verdict.subject())));
-        return new Refusals(survey, request, led, dcsDown).first().orElseGet(() -> plan(loss(led)));
+        Plan plan = book.plans().get(loss(led));
+        return new Refusals(survey, request, led, dcsDown)
+                .first()
+                .map(refusal -> refusal.reason() == Refusal.MAJORITY_SURVIVES && plan != null
+                        ? refusal.withLinks(plan.links())
+                        : refusal)
+                .orElseGet(() -> plan(loss(led)));
     }
 
     private boolean isLed() {
@@ -100,7 +106,7 @@ public final class RecoveryPlanner {
         return (!book.data().minorityLeads() || responding.size() >= survey.majority())
                 && responding.stream()
                         .anyMatch(member -> member.signals().isTrue(Signal.LEADS)
-                                || member.signals().isTrue(Signal.HEARS_LEADER)
+                                || (member.signals().isTrue(Signal.HEARS_LEADER) && !member.isLearner())
                                 || (lock != null && member.signals().isTrue(lock)));
     }
 
@@ -127,7 +133,8 @@ public final class RecoveryPlanner {
                 .filter(member -> member.name().equals(request.from()))
                 .findFirst();
         if (request.from() != null && chosen.isEmpty()) {
-            return Refusal.NOT_NEWEST.because(request.from() + " is no survivor. Correct --from.");
+            return Refusal.NOT_NEWEST.because(request.from() + " is no survivor. Leave out --from, or name one of "
+                    + Prose.list(Survey.names(candidates)) + ".");
         }
         if (needsNewest && chosen.isPresent()) {
             Optional<Member> ahead = candidates.stream()
@@ -136,7 +143,7 @@ public final class RecoveryPlanner {
                     .max(byPosition());
             if (ahead.isPresent()) {
                 return Refusal.NOT_NEWEST.because(ahead.get().name() + " has newer data than " + request.from()
-                        + ", which this plan would discard. Correct --from.");
+                        + ", which this plan would discard. Name " + ahead.get().name() + " in --from.");
             }
         }
         boolean undecided = needsNewest
@@ -158,7 +165,8 @@ public final class RecoveryPlanner {
         return Comparator.<Member, Boolean>comparing(member -> member.signals().isTrue(Signal.LEADS))
                 .thenComparing(byPosition())
                 .thenComparing(Member::votes)
-                .thenComparing(member -> !member.lost() && member.name().equals(survey.lastLeader()))
+                .thenComparing(member ->
+                        !member.lost() && member.name().equals(survey.known().leader()))
                 .thenComparing(Member::name, Comparator.reverseOrder());
     }
 
@@ -173,7 +181,7 @@ public final class RecoveryPlanner {
 
     private RecoveryAdvice render(Loss loss, Plan plan, Member source) {
         PlanRenderer renderer = new PlanRenderer(cluster.state(), book, survey, source);
-        List<String> facts = new ArrayList<>(new PlanFacts(survey, book.data(), now).of(loss, plan, source, cluster));
+        List<String> facts = new ArrayList<>(new PlanFacts(survey, book.data()).of(loss, plan, source, cluster));
         Optional<String> withheld = plan.steps().isEmpty()
                 ? Optional.of("Quorumwatch has no tested commands for this case.")
                 : whyStepsDoNotApply(plan);
@@ -181,6 +189,17 @@ public final class RecoveryPlanner {
         List<RecoveryAdvice.Step> steps = withheld.isPresent() ? List.of() : renderer.steps(plan.steps());
         Map<String, String> variables = renderer.variables(steps);
         return new RecoveryAdvice(loss, renderer.text(plan.summary(), source), facts, plan.links(), variables, steps);
+    }
+
+    private boolean holds(String condition) {
+        if (condition.equals(Plan.SEVERAL_ADDRESSES)) {
+            return survey.known().severalAddresses();
+        }
+        // A learner that does not respond is still in the member list.
+        return survey.members().stream()
+                .anyMatch(member -> condition.equals(Signal.LEARNER.word())
+                        ? member.isLearner()
+                        : member.responds() && member.signals().isTrue(condition));
     }
 
     private Optional<String> whyStepsDoNotApply(Plan plan) {
@@ -192,6 +211,11 @@ public final class RecoveryPlanner {
             return Optional.of(
                     "An operator or a Kubernetes distribution seems to manage these members, so follow its own procedure."
                             + " If none does, --unmanaged prints the commands for plain servers.");
+        }
+        for (Map.Entry<String, String> untested : plan.untested().entrySet()) {
+            if (holds(untested.getKey())) {
+                return Optional.of(untested.getValue());
+            }
         }
         List<String> learners = Survey.names(survey.where(member -> member.survives() && !member.votes()));
         if (plan.byElection() && !learners.isEmpty()) {

@@ -1,6 +1,9 @@
 package io.quorumwatch.recovery;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,5 +21,12 @@ public record RecoveryRequest(
     public RecoveryRequest {
         lost = lost.stream().distinct().sorted().toList();
         intact = intact.stream().distinct().sorted().toList();
+    }
+
+    /** The members that have the cluster's data, according to the operator. */
+    Set<String> confirmed() {
+        return Stream.concat(intact.stream(), Stream.ofNullable(from))
+                .filter(member -> !lost.contains(member))
+                .collect(Collectors.toUnmodifiableSet());
     }
 }

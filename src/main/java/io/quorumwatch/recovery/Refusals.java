@@ -4,14 +4,14 @@ import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.recovery.RecoveryAdvice.Refusal;
 import io.quorumwatch.recovery.Survey.Member;
-import io.quorumwatch.recovery.Survey.Sight;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Finds the first reason why following a plan could destroy data that is still there. */
+/** Finds the first reason why following a plan could destroy data that is still there. Each refusal says what would end it. */
 final class Refusals {
 
     static final String PARTITION =
@@ -32,9 +32,13 @@ final class Refusals {
     Optional<RecoveryAdvice> first() {
         return Stream.<Supplier<Optional<RecoveryAdvice>>>of(
                         this::notLost,
+                        this::moved,
                         this::mayHoldData,
                         this::emptyMember,
+                        this::changed,
+                        this::unmatched,
                         this::undeclared,
+                        this::unlisted,
                         this::unknownVoters,
                         this::dcs,
                         this::nothingLost,
@@ -47,24 +51,77 @@ final class Refusals {
     private Optional<RecoveryAdvice> notLost() {
         return about(
                 member -> member.lost() && member.sight() == Sight.DATA,
+                member -> member.name() + ", watched since " + survey.dated(member.firstSeenAt()),
                 Refusal.NOT_LOST,
-                "Declared lost, but responding with the cluster's data: %s. Correct --lost.");
+                "Declared lost, but responding with data: %s. Take such a member out of --lost. If its data is damaged,"
+                        + " or it started empty before the agent saw the original, stop it and then ask again.");
+    }
+
+    private Optional<RecoveryAdvice> moved() {
+        return about(
+                member -> member.lost() && member.sight() == Sight.MOVED,
+                member -> member.name() + " at " + member.known().address(),
+                Refusal.MAY_HOLD_DATA,
+                "Declared lost, but started at another address: %s. Put its new address in the agent's configuration, and"
+                        + " reload the agent. It needs another plan only if it is lost there too.");
     }
 
     private Optional<RecoveryAdvice> mayHoldData() {
         return about(
-                member -> member.lost() && (member.sight() == Sight.UNCLEAR || member.sight() == Sight.UNREADABLE),
+                member -> member.lost() && member.sight() != Sight.EMPTY && member.sight() != Sight.SILENT,
                 Refusal.MAY_HOLD_DATA,
-                "Declared lost, but possibly still running with the cluster's data: %s. Look at the data directory there."
-                        + " Stop an empty replacement, wait until its peers have noticed, and run this command again.");
+                "Declared lost, but possibly still running with the cluster's data: %s. Look at its data directory."
+                        + " If the data is there, move the member from --lost to --intact. If not, stop it, and ask again when"
+                        + " its peers have noticed. If it has moved, or only a proxy listens there, give the agent the member's"
+                        + " own address. `quorumwatch status` shows why the agent cannot read a member.");
     }
 
     private Optional<RecoveryAdvice> emptyMember() {
         return about(
                 member -> !member.lost() && member.sight() == Sight.EMPTY && (member.votes() || !led),
+                member -> member.name() + (member.position() == null ? "" : " at position " + member.position()),
                 Refusal.EMPTY_MEMBER,
-                "Responding without the cluster's data: %s. An empty replacement is no survivor."
-                        + " Check that the right disk is mounted, and otherwise add it to --lost.");
+                "Responding with no data, or far less than the cluster had: %s. Check that the right disk is mounted."
+                        + " Add an empty replacement to --lost. If its disk does have the data to keep, stop it and add it to --intact.");
+    }
+
+    private Optional<RecoveryAdvice> changed() {
+        return about(
+                member -> !member.lost() && member.sight() == Sight.CHANGED && (member.votes() || !led),
+                member -> member.name() + ", recorded at "
+                        + survey.dated(
+                                member.known().seenAt() == null
+                                        ? survey.known().ledAt()
+                                        : member.known().seenAt()),
+                Refusal.UNDECLARED,
+                "Responding with another id or cluster id, or a lower position, than the agent remembers: %s. That record may"
+                        + " be outdated, so look at the member's data. Add it to --intact if it has the cluster's data."
+                        + " If it is an empty replacement, stop it and add it to --lost.");
+    }
+
+    /** A plan would treat a member that has two names as two members. */
+    private Optional<RecoveryAdvice> unmatched() {
+        List<String> listed = Survey.names(
+                survey.where(member -> !member.configured() && member.known().seenAt() == null));
+        return about(
+                member -> !listed.isEmpty()
+                        && member.known().identity() == null
+                        && member.firstSeenAt() == null
+                        && (member.lost() || !led),
+                Refusal.UNKNOWN_VOTERS,
+                "The agent has never reached %s, and cannot match that with " + Prose.list(listed)
+                        + " in the cluster's member list."
+                        + " Use the list's names in the agent's configuration, and reload the agent.");
+    }
+
+    private Optional<RecoveryAdvice> unlisted() {
+        return about(
+                member -> !led && !member.lost() && !member.isListed(),
+                Refusal.UNDECLARED,
+                "Not in the member list that a leader last confirmed at "
+                        + survey.dated(survey.known().ledAt())
+                        + ": %s. Add such a member to --intact if it has joined since, or to --lost if its data is gone."
+                        + " If it has left for good, remove it from the agent's configuration.");
     }
 
     private Optional<RecoveryAdvice> undeclared() {
@@ -73,7 +130,8 @@ final class Refusals {
                     member -> !member.lost() && member.votes() && !member.responds(),
                     Refusal.UNDECLARED,
                     "The cluster has a leader, but the agent does not see every voter: %s. Before you replace a member,"
-                            + " bring such a voter back, add it to the agent's configuration, or add it to --lost. "
+                            + " bring such a voter back, or give the agent its current address. Add it to --lost only if its data is gone."
+                            + " If the leader is an empty replacement, stop it and its followers instead. "
                             + PARTITION);
         }
         return about(
@@ -88,12 +146,17 @@ final class Refusals {
         return when(
                 survey.unnamedVoters() > 0,
                 Refusal.UNKNOWN_VOTERS,
-                "The agent cannot name " + survey.unnamedVoters() + " of the voters. Add them to its configuration.");
+                "The agent cannot name " + survey.unnamedVoters()
+                        + " of the voters. Add them to its configuration, also if they are gone, and reload it.");
     }
 
     private Optional<RecoveryAdvice> dcs() {
         if (request.lostDcs()) {
-            return when(!dcsDown, Refusal.DCS_WORKS, "No member reports that its DCS is unreachable.");
+            return when(
+                    !dcsDown,
+                    Refusal.DCS_WORKS,
+                    "No member reports that its DCS is unreachable. Leave out --lost-dcs if the DCS works."
+                            + " Otherwise keep Patroni running on a survivor, where the agent notices the loss after 20 s.");
         }
         return when(
                 dcsDown,
@@ -117,7 +180,8 @@ final class Refusals {
                 led && !serves && !request.lostDcs(),
                 Refusal.HAS_LEADER,
                 "The survivors still report a leader, so a forced recovery could leave two clusters. " + PARTITION
-                        + " If the members were lost only just now, run this command again in a minute.");
+                        + " This ends within a minute of the leader's stop. If it lasts, a member that you declared lost"
+                        + " still runs: take it out of --lost, or power its host off.");
     }
 
     private Optional<RecoveryAdvice> enoughSurvive() {
@@ -126,9 +190,13 @@ final class Refusals {
         }
         if (survey.majority() == 0) {
             return about(
-                    member -> member.survives() && member.name().equals(survey.lastLeader()),
+                    member -> member.survives()
+                            && member.name().equals(survey.known().leader())
+                            && request.from() == null,
                     Refusal.PRIMARY_SURVIVES,
-                    "%s led last and is not lost. Bring it back, which loses nothing, and then run this command again.");
+                    "%s led at " + survey.dated(survey.known().ledAt())
+                            + " and is not lost. Bring it back, which loses nothing,"
+                            + " and ask again when it leads. If another member has led since, name the newest survivor in --from.");
         }
         List<Member> voters = survey.where(member -> member.votes() && member.survives());
         return when(
@@ -136,11 +204,17 @@ final class Refusals {
                 Refusal.MAJORITY_SURVIVES,
                 "A majority survives: " + Prose.list(Survey.names(voters))
                         + ". Start, unseal or reconnect them, which loses"
-                        + " nothing. When they have a leader, run this command again to replace the lost members.");
+                        + " nothing. When they have a leader, run this command again to replace the lost members."
+                        + " If they elect none because their addresses or the member list have changed, follow the linked procedure.");
     }
 
     private Optional<RecoveryAdvice> about(Predicate<Member> filter, Refusal refusal, String message) {
-        List<String> names = Survey.names(survey.where(filter));
+        return about(filter, Member::name, refusal, message);
+    }
+
+    private Optional<RecoveryAdvice> about(
+            Predicate<Member> filter, Function<Member, String> label, Refusal refusal, String message) {
+        List<String> names = survey.where(filter).stream().map(label).toList();
         return names.isEmpty()
                 ? Optional.empty()
                 : Optional.of(refusal.because(message.replace("%s", Prose.list(names))));

@@ -1,6 +1,7 @@
 package io.quorumwatch.recovery;
 
-import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.Durations;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
@@ -8,9 +9,12 @@ import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.recovery.LastKnownMembers.Role;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.picture.Presence;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -20,43 +24,26 @@ import org.jspecify.annotations.Nullable;
  *
  * @param majority how many voters the cluster needs; 0 if it needs none
  * @param unnamedVoters how many voters are not among the members
- * @param lastLeader null if the agent has never seen one
  */
-record Survey(
-        List<Member> members,
-        int majority,
-        int unnamedVoters,
-        @Nullable String lastLeader) {
+record Survey(List<Member> members, int majority, int unnamedVoters, LastKnownMembers known, Instant now) {
 
-    private static final Set<RequestFailure.Kind> RESPONSES =
-            Set.of(RequestFailure.Kind.STATUS, RequestFailure.Kind.TLS, RequestFailure.Kind.BAD_RESPONSE);
-
-    /** What a member shows. */
-    enum Sight {
-        /** It responds with the cluster's data. */
-        DATA,
-        /** It responds without. */
-        EMPTY,
-        /** It responds, and does not show what data it has. */
-        UNCLEAR,
-        /** It runs or may run, but the agent cannot read it. */
-        UNREADABLE,
-        SILENT
-    }
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss 'UTC'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     /**
      * One member.
      *
      * @param signals none unless it responds
      * @param position its current one; null if that is unknown
-     * @param failure why its latest scrape failed
+     * @param firstSeenAt its first response since the agent began to watch the cluster
      */
     record Member(
             Entry known,
+            boolean configured,
             Sight sight,
             Signals signals,
             @Nullable Long position,
-            @Nullable RequestFailure failure,
+            @Nullable Instant firstSeenAt,
             boolean lost,
             boolean intact) {
 
@@ -66,6 +53,14 @@ record Survey(
 
         boolean votes() {
             return known.role() == Role.VOTER;
+        }
+
+        boolean isLearner() {
+            return known.role() == Role.LEARNER || signals.isTrue(Signal.LEARNER);
+        }
+
+        private Member asVoter() {
+            return new Member(known.with(Role.VOTER), configured, sight, signals, position, firstSeenAt, lost, intact);
         }
 
         boolean isListed() {
@@ -82,45 +77,58 @@ record Survey(
         }
     }
 
-    static Survey of(ClusterState state, LastKnownMembers known, RecoveryRequest request, Instant now) {
-        DataCheck check = new DataCheck(known, state, now);
-        List<Member> members = known.members().stream()
+    static Survey of(ClusterState state, LastKnownMembers stored, RecoveryRequest request, Instant now) {
+        Set<String> confirmed = request.confirmed();
+        LastKnownMembers known = new LastKnownUpdate(stored, confirmed, state, now).result();
+        DataCheck check = new DataCheck(known, confirmed, state, now);
+        List<Member> observed = known.members().stream()
                 .map(entry -> {
                     ObservedMember member = state.member(entry.member());
-                    Presence presence = state.picture(now).presence(entry.member());
                     boolean responds = member != null && member.reachable(now);
                     return new Member(
                             entry,
-                            member != null && responds ? sight(check, member) : sight(presence),
+                            member != null,
+                            Sight.of(entry, check, state, now),
                             member != null && responds ? member.signals() : Signals.NONE,
                             member != null && responds ? check.position(member) : null,
-                            presence.failure(),
+                            member == null ? null : member.connectivity().firstSuccessAt(),
                             request.lost().contains(entry.member()),
                             request.intact().contains(entry.member()));
                 })
                 .toList();
+        List<Member> members = check.leaders().isEmpty() ? withDeclaredVoters(observed, confirmed) : observed;
         int named = (int) members.stream().filter(Member::votes).count();
         int votes = Math.max(named, known.votes());
         boolean needsMajority = state.topology() != Topology.EXTERNAL
                 && state.plan().serviceNeeds().quorum();
-        return new Survey(members, needsMajority ? votes / 2 + 1 : 0, votes - named, known.leader());
+        return new Survey(members, needsMajority ? votes / 2 + 1 : 0, votes - named, known, now);
     }
 
-    /** The members of a load balancer respond in turn, so a response says nothing about one of them. */
-    private static Sight sight(DataCheck check, ObservedMember member) {
-        return switch (member.loadBalanced() ? DataCheck.Result.UNKNOWN : check.of(member)) {
-            case DATA -> Sight.DATA;
-            case OTHER -> Sight.EMPTY;
-            case UNKNOWN -> Sight.UNCLEAR;
-        };
+    /**
+     * Without a leader the member list is only remembered, so the operator can add survivors to it. A lost member that the agent has never
+     * seen is added only if it replaces no other, and all survivors show a position: starting or unsealing one might bring a majority.
+     */
+    private static List<Member> withDeclaredVoters(List<Member> members, Set<String> confirmed) {
+        boolean allRespond = members.stream()
+                .allMatch(member -> member.configured() && (member.lost() || member.position() != null));
+        Predicate<Member> declared = member -> confirmed.contains(member.name())
+                || (allRespond && member.lost() && member.known().seenAt() == null);
+        return members.stream()
+                .map(member -> !member.isListed() && declared.test(member) ? member.asVoter() : member)
+                .toList();
     }
 
-    private static Sight sight(Presence presence) {
-        RequestFailure failure = presence.failure();
-        boolean unreadable = failure != null
-                && (failure.kind().isLocal()
-                        || (RESPONSES.contains(failure.kind()) && !presence.has(Presence.Witness.STAND_IN)));
-        return unreadable || presence.runs() ? Sight.UNREADABLE : Sight.SILENT;
+    /** A remembered time with its age. */
+    String dated(@Nullable Instant at) {
+        return at == null ? "an unknown time" : time(at) + " (" + age(at) + " ago)";
+    }
+
+    String age(Instant at) {
+        return Durations.format(Math.max(0, Duration.between(at, now).toMillis()));
+    }
+
+    static String time(Instant at) {
+        return TIME.format(at);
     }
 
     List<Member> where(Predicate<Member> filter) {

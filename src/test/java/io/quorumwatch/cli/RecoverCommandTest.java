@@ -41,7 +41,7 @@ class RecoverCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"kv, 'kv --lost m0,m1'", "-kv, '--lost m0,m1 -- -kv'"})
+    @CsvSource({"kv, 'kv --lost MEMBERS'", "-kv, '--lost MEMBERS -- -kv'"})
     void theExplanationOfALostQuorumEndsWithTheCommand(String cluster, String arguments) {
         agent.says("/api/v1/incidents", 200, """
                 {"incidents": [{"watched": "%s", "resolved_at": null, "findings": [{"condition": "quorum-lost", "firing": true}]}]}""".formatted(cluster));
@@ -53,6 +53,7 @@ class RecoverCommandTest {
         Ended ended = new CliHarness().with("explain", ExplainCommand::new).run("explain", "--url", agent.url());
 
         assertThat(ended.outLines()).last().isEqualTo("  quorumwatch recover " + arguments);
+        assertThat(ended.outLines()).anyMatch(line -> line.contains("--intact")).noneMatch(line -> line.contains("m0"));
     }
 
     @ParameterizedTest

@@ -36,9 +36,22 @@ class RecordFileTest {
                 at,
                 2,
                 null,
+                at,
+                true,
                 List.of(
-                        new Entry("m0", Role.VOTER, "a0", "node-0", "id", "m0:8300", "http://m0", "c1", 7L, at),
-                        new Entry("m1", Role.NONE, null, null, null, null, null, null, null, null)));
+                        new Entry(
+                                "m0",
+                                Role.VOTER,
+                                "a0",
+                                "node-0",
+                                "id",
+                                "m0:8300",
+                                "http://m0",
+                                "c1",
+                                7L,
+                                at,
+                                "http://old"),
+                        new Entry("m1", Role.NONE, null, null, null, null, null, null, null, null, null)));
         ClusterRecords before = new ClusterRecords();
         before.remember("kv", members);
         new RecordFile(StateDirectories.of(directory), before).saveChanges();

@@ -39,6 +39,7 @@ final class LossyCluster {
     private final WatchPlan plan;
     private final Map<String, Function<String, MemberReading>> members = new TreeMap<>();
     private final List<Peer> list = new ArrayList<>();
+    private boolean severalAddresses;
     private ClusterState state;
     private LastKnownMembers known;
     private VerdictTable verdicts = VerdictTable.EMPTY;
@@ -86,7 +87,7 @@ final class LossyCluster {
         return profile.equals("etcd") ? "https://" + member + ":2380" : member + ":8300";
     }
 
-    /** The cluster's member list, which a test may change. */
+    /** The cluster's member list, which a test may change. While it is empty, the members show none. */
     List<Peer> list() {
         return list;
     }
@@ -119,7 +120,10 @@ final class LossyCluster {
                 .forEach(signal -> signals.set(signal, position < 0 ? Double.NaN : (double) position));
         Map<String, String> attributes = switch (profile) {
             case "consul", "nomad" -> Map.of("id", origin + "-" + member, "address", address(member));
-            case "etcd" -> Map.of("cluster", origin, "url", "https://" + member + ":2379");
+            case "etcd" ->
+                severalAddresses
+                        ? Map.of("several-addresses", "true")
+                        : Map.of("cluster", origin, "url", "https://" + member + ":2379");
             default -> Map.of();
         };
         members.put(
@@ -144,7 +148,7 @@ final class LossyCluster {
                                 null,
                                 null,
                                 null,
-                                list,
+                                list.isEmpty() ? null : list,
                                 List.of(),
                                 false,
                                 null,
@@ -154,6 +158,12 @@ final class LossyCluster {
                                 List.of(),
                                 List.of(),
                                 attributes)));
+        return this;
+    }
+
+    /** Applies to the responses that are set from now on. */
+    LossyCluster withSeveralAddresses() {
+        severalAddresses = true;
         return this;
     }
 
@@ -221,6 +231,7 @@ final class LossyCluster {
         return this;
     }
 
+    @CanIgnoreReturnValue
     LossyCluster forgetEverything() {
         known = null;
         return restartAgent();

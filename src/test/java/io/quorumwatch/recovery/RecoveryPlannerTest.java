@@ -4,6 +4,7 @@ import static io.quorumwatch.recovery.LossyCluster.POSITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.MemberStatus.Peer;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
@@ -83,7 +84,7 @@ class RecoveryPlannerTest {
 
         assertThat(plan.facts())
                 .contains(
-                        "m0 was at revision 1040 when last seen, at 2026-05-01 12:00:20 UTC: 40 revisions ahead of m2. More may be lost, because"
+                        "m0 was at revision 1040 when last seen, at 2026-05-01 12:00:20 UTC (10 s ago): 40 revisions ahead of m2. More may be lost, because"
                                 + " members can acknowledge writes after the agent's last scrape.",
                         Refusals.PARTITION);
     }
@@ -362,6 +363,129 @@ class RecoveryPlannerTest {
         assertThat(refusal.reason()).isEqualTo(Refusal.NOT_SCRAPED);
     }
 
+    @Test
+    void anOpenPortMayHoldDataButAProxyOrAVanishedHostDoesNot() {
+        LossyCluster cluster = withOneSurvivor("etcd");
+
+        RecoveryAdvice refusal =
+                cluster.fails("m1", ScrapeFailure.TIMEOUT, null).lost("m0", "m1");
+        assertThat(refusal.reason()).isEqualTo(Refusal.MAY_HOLD_DATA);
+        assertThat(refusal.message()).contains("m1", "--intact", "stop it");
+
+        cluster.fails("m0", ScrapeFailure.BAD_STATUS, "status 502")
+                .fails("m1", ScrapeFailure.TIMEOUT, RequestFailure.CONNECT_TIMEOUT.detail());
+        assertThat(cluster.lost("m0", "m1").reason()).isEqualTo(Loss.LOST_MAJORITY);
+    }
+
+    @Test
+    void aReplacementAtAnotherAddressIsNotRemovedEvenAfterTheAgentRestarted() {
+        LossyCluster cluster = new LossyCluster("etcd", 3).stop("m2").pass();
+        cluster.list().set(2, new Peer("b2", "node-2", false, "https://new:2380"));
+
+        assertThat(cluster.lost("m2").message()).contains("m2 at https://new:2380", "agent's configuration");
+        assertThat(cluster.restartAgent().lost("m2").reason()).isEqualTo(Refusal.MAY_HOLD_DATA);
+    }
+
+    @Test
+    void aSurvivorThatWasRebuiltUnseenGetsItsOwnIdInThePeersFile() {
+        LossyCluster cluster =
+                withOneSurvivor("consul").restartAgent().responds("m2", POSITION + 50, "rebuilt", false, false);
+
+        assertThat(commands(cluster.lost("m0", "m1")))
+                .contains("node-id\")\" = rebuilt-m2", "\"id\": \"rebuilt-m2\"")
+                .doesNotContain("original-m2");
+        assertThat(cluster.lost("m0", "m1", "m2").reason()).isEqualTo(Refusal.NOT_LOST);
+    }
+
+    @Test
+    void theOperatorOverrulesAnOldRecordButNotAFreshReport() {
+        RecoveryRequest insisting = request(List.of("m0", "m1"), List.of("m2"), "m2");
+        LossyCluster outdated = withOneSurvivor("etcd").restartAgent().responds("m2", 90, "rebuilt", false, false);
+
+        assertThat(outdated.lost("m0", "m1").message()).contains("12:00:10 UTC (10 s ago)", "--intact");
+        assertThat(outdated.advise(insisting).reason()).isEqualTo(Loss.LOST_MAJORITY);
+        assertThat(outdated.waits("m2", 1).pass().advise(insisting).reason()).isEqualTo(Refusal.EMPTY_MEMBER);
+        assertThat(withOneSurvivor("etcd")
+                        .waits("m2", 90)
+                        .pass()
+                        .advise(insisting)
+                        .reason())
+                .isEqualTo(Refusal.EMPTY_MEMBER);
+    }
+
+    @Test
+    void aLearnerProvesNoLeaderAndLeavesOnlyTheLink() {
+        LossyCluster cluster = new LossyCluster("etcd", 4).with("m3", "learner", 1);
+        cluster.list().set(3, new Peer("a3", "node-3", true, "https://m3:2380"));
+
+        RecoveryAdvice replace = cluster.stop("m1").lost("m1");
+        RecoveryAdvice restore = cluster.stop("m0").waits("m2", POSITION).lost("m0", "m1");
+
+        assertThat(restore.reason()).isEqualTo(Loss.LOST_MAJORITY);
+        assertThat(List.of(replace, restore)).allSatisfy(plan -> assertOnlyLinks(plan, "with a learner"));
+    }
+
+    @Test
+    void aPauseOrFailsafeModeLeavesOnlyTheLink() {
+        assertOnlyLinks(
+                new LossyCluster("patroni", 2)
+                        .with("m0", "paused", 1)
+                        .stop("m1")
+                        .lost("m1"),
+                "paused");
+        assertOnlyLinks(
+                new LossyCluster("patroni", 2)
+                        .with("m0", "failsafe", 1)
+                        .pass()
+                        .reports("dcs-unreachable", "m1", VerdictState.FIRING, Map.of())
+                        .advise(new RecoveryRequest(List.of(), List.of(), null, true, false)),
+                "Stop no node");
+    }
+
+    @Test
+    void severalPeerUrlsAreRememberedAndLeaveOnlyTheLink() {
+        LossyCluster cluster = new LossyCluster("etcd", 1)
+                .withSeveralAddresses()
+                .leads("m0", POSITION)
+                .pass();
+
+        assertOnlyLinks(cluster.restartAgent().stop("m0").lost("m0"), "several peer URLs");
+    }
+
+    private static void assertOnlyLinks(RecoveryAdvice plan, String reason) {
+        assertThat(plan.steps()).isEmpty();
+        assertThat(plan.links()).isNotEmpty();
+        assertThat(plan.facts()).last().asString().contains(reason);
+    }
+
+    @Test
+    void withoutAMemberListEtcdsNamesAreVariables() {
+        LossyCluster cluster = new LossyCluster("etcd", 3).forgetEverything();
+        cluster.list().clear();
+
+        RecoveryAdvice plan =
+                cluster.pass().stop("m0", "m1").waits("m2", POSITION).lost("m0", "m1");
+
+        assertThat(plan.variables()).containsKeys("NAME_M0", "NAME_M1", "NAME_M2");
+        assertThat(keys(plan))
+                .containsSubsequence(
+                        "v2-keys", "expect-alerts", "stop-survivors", "expect-new-history", "update-agent", "release");
+    }
+
+    @Test
+    void aMemberWithTwoNamesIsNotReplacedTwice() {
+        LossyCluster cluster = new LossyCluster("consul", 3).forgetEverything().stop("m2");
+
+        assertThat(cluster.lost("m2", "node-2").message()).containsSubsequence("m2", "node-2", "Use the list's names");
+        assertThat(cluster.lost("node-2").reason()).isEqualTo(Loss.REPLACE);
+    }
+
+    @Test
+    void netsyPausesWritesBeforeAReplacementStarts() {
+        assertThat(new LossyCluster("netsy", 3).stop("m2").lost("m2").message())
+                .containsSubsequence("Pause writes", "netsy_primary_chunk_buffer_records is 0", "start an empty node");
+    }
+
     /** Whatever happens and is declared, a forced plan needs every silent member declared, and discards no responding member's newer data. */
     @Test
     void aForcedPlanKeepsTheNewestDataThatResponds() {
@@ -387,11 +511,16 @@ class RecoveryPlannerTest {
                     declared.add(member);
                 }
             }
-            if (random.nextBoolean()) {
+            boolean restarted = random.nextBoolean();
+            if (restarted) {
                 cluster.restartAgent();
             }
 
             RecoveryAdvice advice = cluster.lost(declared.toArray(String[]::new));
+            if (restarted && holders.isEmpty() && advice.reason() == Refusal.MAY_HOLD_DATA) {
+                // Only the stored record says that the replacements are empty.
+                advice = cluster.stop(gone.toArray(String[]::new)).lost(declared.toArray(String[]::new));
+            }
 
             boolean due = declared.equals(gone) && gone.size() >= 3;
             assertThat(advice.refused())

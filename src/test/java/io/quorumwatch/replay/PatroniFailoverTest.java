@@ -97,6 +97,16 @@ class PatroniFailoverTest {
                 .isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"50331648, 50339000, 50339000", "9, 5, 9", "null, 5, 5", "0, 5, 5"})
+    void aReplicaIsAtTheGreaterOfItsPositions(String received, long replayed, double expected) {
+        String xlog = "{'received_location': %s, 'replayed_location': %d}".formatted(received, replayed);
+        run(1, null, "'state': 'running', 'role': 'replica', 'xlog': " + xlog, "a");
+
+        assertThat(watch.clusterState().member("b").signals().get("commit-index"))
+                .isEqualTo(expected);
+    }
+
     private void failOver() {
         run(21, PRIMARY, REPLICA, "a");
         run(2, null, REPLICA, "a");

@@ -71,6 +71,7 @@ public record RecoveryBook(
      * @param lock a signal that says whether the leader's lock is held, which counts as a leader
      * @param minorityLeads whether a member can lead without a majority
      * @param identityIsId whether a member's identity is also its id in a change of membership
+     * @param opaqueIdentity whether a member's identity cannot stand for its name
      * @param scrapesClientUrl whether a member's scrape URL is also that of its API
      */
     public record Data(
@@ -83,6 +84,7 @@ public record RecoveryBook(
             @Nullable String lock,
             boolean minorityLeads,
             boolean identityIsId,
+            boolean opaqueIdentity,
             boolean scrapesClientUrl) {}
 
     /**
@@ -90,10 +92,20 @@ public record RecoveryBook(
      *
      * @param byElection whether an election picks the newest survivor, so that the plan needs no source
      * @param maxSurvivors with more survivors, the steps do not apply
+     * @param untested why the steps do not apply, by {@link #SEVERAL_ADDRESSES} or a signal that is above 0 on any member
      * @param links URLs by title
      */
     public record Plan(
-            String summary, boolean byElection, int maxSurvivors, Map<String, String> links, List<Step> steps) {}
+            String summary,
+            boolean byElection,
+            int maxSurvivors,
+            Map<String, String> untested,
+            Map<String, String> links,
+            List<Step> steps) {
+
+        /** The member list has a member with more than one peer address. This is also the attribute that reports it. */
+        public static final String SEVERAL_ADDRESSES = "several-addresses";
+    }
 
     /**
      * One instruction, or a sequence of steps.
@@ -101,6 +113,7 @@ public record RecoveryBook(
      * @param members on whom the instruction is carried out, or for whom the sequence is repeated; null for neither
      * @param requires what must hold for the step's first member: {@link #LISTED}, or a signal that is above 0
      * @param unless what must not
+     * @param otherwise how to go on, which the command prints when it fails
      * @param repeat whether the command may fail until the cluster is ready for it
      * @param atSource whether it is carried out on the source's host, although it concerns other members
      */
@@ -112,6 +125,7 @@ public record RecoveryBook(
             String text,
             @Nullable Control control,
             @Nullable String command,
+            @Nullable String otherwise,
             boolean repeat,
             boolean atSource,
             List<Step> sequence) {

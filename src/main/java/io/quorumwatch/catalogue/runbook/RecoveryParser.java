@@ -91,6 +91,7 @@ final class RecoveryParser {
                 "lock",
                 "minority-leads",
                 "identity-is-id",
+                "opaque-identity",
                 "scrapes-client-url");
         return new Data(
                 node.get("position").items().stream().map(this::signal).toList(),
@@ -102,6 +103,7 @@ final class RecoveryParser {
                 node.has("lock") ? signal(node.get("lock")) : null,
                 node.get("minority-leads").flag(),
                 node.get("identity-is-id").flag(),
+                node.get("opaque-identity").flag(),
                 node.get("scrapes-client-url").flag());
     }
 
@@ -113,15 +115,25 @@ final class RecoveryParser {
     }
 
     private Plan plan(ProfileNode node) {
-        node.allowOnly("summary", "by-election", "max-survivors", "links", "steps");
+        node.allowOnly("summary", "by-election", "max-survivors", "untested", "links", "steps");
         return new Plan(
                 template(node.get("summary"), false),
                 node.get("by-election").flag(),
                 node.has("max-survivors")
                         ? (int) Math.min(node.get("max-survivors").wholeNumber(), Integer.MAX_VALUE)
                         : Integer.MAX_VALUE,
+                untested(node.get("untested")),
                 texts(node.get("links").entries()),
                 sequence(node.get("steps"), false));
+    }
+
+    private Map<String, String> untested(ProfileNode node) {
+        node.entries().forEach((key, reason) -> {
+            if (!key.equals(Plan.SEVERAL_ADDRESSES) && !catalogue.hasSignal(key)) {
+                throw reason.invalid("the key " + key, "a signal that this profile defines or inherits");
+            }
+        });
+        return texts(node.entries());
     }
 
     private List<Step> sequence(ProfileNode names, boolean hasMember) {
@@ -142,12 +154,15 @@ final class RecoveryParser {
         if (isSequence) {
             node.allowOnly("for", "if", "unless", "steps");
         } else {
-            node.allowOnly("on", "if", "unless", "text", "do", "run", "repeat", "at-source");
+            node.allowOnly("on", "if", "unless", "text", "do", "run", "otherwise", "repeat", "at-source");
         }
         Group group = group(node.get(isSequence ? "for" : "on"), hasMember);
         boolean bound = hasMember || group != null;
         if (!bound && (node.has("if") || node.has("unless") || node.has("do"))) {
             throw node.invalid("no member", "on or for, which if, unless and do apply to");
+        }
+        if (node.has("otherwise") && !node.has("run")) {
+            throw node.invalid("no command", "run, which otherwise applies to");
         }
         return new Step(
                 key,
@@ -157,6 +172,7 @@ final class RecoveryParser {
                 isSequence ? "" : template(node.get("text"), bound),
                 node.has("do") ? node.get("do").oneOf(List.of(Control.values()), Control.START) : null,
                 node.has("run") ? template(node.get("run"), bound) : null,
+                node.has("otherwise") ? template(node.get("otherwise"), bound) : null,
                 node.get("repeat").flag(),
                 node.get("at-source").flag(),
                 sequence(node.get("steps"), bound));

@@ -69,6 +69,14 @@ final class EtcdApi implements ProbePlan.MemberList {
         return USUAL_PORTS;
     }
 
+    /** Whether any member in the list has more than one peer URL. */
+    static boolean listsSeveralPeerUrls(ProbeResult result) {
+        return parse(result.responses().get(MEMBERS.name()))
+                .path("members")
+                .valueStream()
+                .anyMatch(member -> member.path("peerURLs").size() > 1);
+    }
+
     /** Returns a missing node unless the response has a JSON body. */
     static JsonNode parse(@Nullable Response response) {
         try {

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.exposition.Sample;
@@ -174,7 +175,10 @@ final class EtcdMember {
             }
         }
         if (latest != null && report.members() != null) {
-            attributes = clientUrl(latest);
+            attributes = new TreeMap<>(clientUrl(latest));
+            if (EtcdApi.listsSeveralPeerUrls(latest)) {
+                attributes.put(RecoveryBook.Plan.SEVERAL_ADDRESSES, "true");
+            }
         }
     }
 

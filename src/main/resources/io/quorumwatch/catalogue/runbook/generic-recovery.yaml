@@ -13,6 +13,10 @@ recovery:
       text: >-
         Hold back whatever starts or replaces {term:members} by itself, such as an autoscaling group, configuration management or a service
         manager's restarts.
+    expect-alerts:
+      text: >-
+        Until the last step, Quorumwatch can report that {cluster} is down, and that {term:members} have stopped, restarted or not joined.
+        Ignore the steps in those messages, above all any to start a {term:member}. Do not ignore a report of two leaders.
     fence:
       on: lost
       do: stop
@@ -27,14 +31,27 @@ recovery:
       on: survivors
       text: On {member}, copy the data.
       run: mkdir -p "${BACKUP_DIR:?}" && mkdir "$BACKUP_DIR/data" && cp -a "${DATA_DIR:?}/." "$BACKUP_DIR/data"
+    update-agent:
+      text: >-
+        If a replacement has a new address, put it in the agent's configuration now, unless discovery finds it, and reload the agent
+        (SIGHUP). Until then the agent reports the old address as down.
     release:
       text: >-
-        Check that `quorumwatch status` shows {cluster} healthy. Enable what you disabled or held back, and take a new backup. Never start a
-        {term:member} on data that this plan has set aside or fenced.
+        Check that `quorumwatch status` shows {cluster} healthy. Warnings about the restarts in this plan can take some minutes to clear.
+        Enable what you disabled or held back, and take a new backup. Never start a {term:member} on data that this plan has set aside or
+        fenced.
 
     # HashiCorp's Raft library, in Vault, Consul and Nomad.
     peers-json:
-      steps: [hold, fence, before-stop, stop-survivors, copy-data, write-peers, start-survivors, await-leader, grow, release]
+      steps: [expect-alerts, hold, fence, check-id, before-stop, stop-survivors, copy-data, write-peers, start-survivors,
+              await-leader, grow, update-agent, release]
+    check-id:
+      on: survivors
+      text: On {member}, check that the id in this plan is its own.
+      run: test "$(cat "${DATA_DIR:?}/node-id")" = {id}
+      otherwise: >-
+        The file node-id does not confirm the id of {member}. Check DATA_DIR, and that this is no empty replacement. Then go on, but put its
+        own id, from that file or its configuration, into peers.json on every survivor.
     before-stop: {steps: []}
     write-peers:
       on: survivors
@@ -49,7 +66,7 @@ recovery:
       repeat: true
       text: On {member}, check that there is a leader, and that the list has only {survivors}.
       run: "{client} operator raft list-peers | grep -w leader && {client} operator raft list-peers"
-    replace-peers: {steps: [hold, fence, remove-peers, grow, release]}
+    replace-peers: {steps: [expect-alerts, hold, fence, remove-peers, grow, update-agent, release]}
     remove-peers: {for: lost, if: listed, steps: [remove-peer]}
     grow: {for: lost, steps: [set-aside, join, await-voter]}
     set-aside:

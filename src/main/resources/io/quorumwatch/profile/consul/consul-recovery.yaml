@@ -31,9 +31,14 @@ recovery:
         variables).
     remove-peer:
       at-source: true
-      text: On {source}, remove {member} by its id, unless autopilot has done so.
+      text: On {source}, remove {member} if the member list still has its old id and address.
       run: >-
-        peers=$(consul operator raft list-peers) && case $peers in *{id}*) consul operator raft remove-peer -id={id};; esac
+        peers=$(consul operator raft list-peers) && echo "$peers" |
+        awk -v name={name} -v id={id} -v address={address} '($1 == name || $2 == id) && ($2 != id || $3 != address) { print; exit 1 }' &&
+        case $peers in *{id}*) consul operator raft remove-peer -id={id};; esac
+      otherwise: >-
+        {member} was not removed. If the member list has it with another id or address, it has been replaced: give the agent its current
+        address, and ask for a new plan only if it is lost there too. Otherwise correct the error above, and repeat this step.
     grow: {for: lost, steps: [release-name, set-aside, join, await-voter]}
     # While the catalog has the old node as healthy, a new one with another id cannot register under its name.
     release-name:

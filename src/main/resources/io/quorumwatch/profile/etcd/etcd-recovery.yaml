@@ -1,6 +1,6 @@
 recovery:
   # The revision, unlike the indexes, continues after a restore.
-  data: {position: [revision, applied-index], name: revision, unit: revisions, identity-is-id: true}
+  data: {position: [revision, applied-index], name: revision, unit: revisions, identity-is-id: true, opaque-identity: true}
 
   variables:
     DATA_DIR: the member's --data-dir
@@ -18,38 +18,86 @@ recovery:
         <<: &distributions
           With kubeadm, use instead: https://kubernetes.io/docs/tasks/administer-cluster/configure-upgrade-etcd/
           With k3s, use instead: https://docs.k3s.io/cli/etcd-snapshot
-      steps: [client, hold, fence, back-up, remove-members, add-lost, check, release]
+      untested: &untested
+        learner: >-
+          The commands are not tested with a learner, and etcd admits only one by default. While there is a leader, promote or remove the
+          learner, and then ask again. Otherwise follow the link, and note that a learner can have the newest data.
+        several-addresses: &several-urls The commands are not tested with a member that has several peer URLs, so follow the link.
+      steps: [client, expect-alerts, hold, fence, back-up, remove-members, add-lost, check, update-agent, release]
     lost-majority:
       summary: Restore the data of {source} as a new cluster of one member, and then add the others.
       links: &restore-links
         etcd's procedure: https://etcd.io/docs/v3.5/op-guide/recovery/
         <<: *distributions
+      untested: *untested
       steps:
-        [client, hold, fence, replay-silent, take-snapshot, stop-survivors, copy-data, copy-wal, restore-source, install, start-source,
-         await-source, add-rest, check, restart-clients, release]
+        [client, v2-keys, expect-alerts, hold, fence, replay-silent, compare-running, take-snapshot, stop-survivors, compare-stopped,
+         copy-data, copy-wal, restore-source, install, start-source, await-source, expect-new-history, add-rest, check, restart-clients,
+         update-agent, release]
     find-newest:
       summary: Find out which survivor has the newest data.
       links: *restore-links
-      steps: [hold, fence, replay-silent, stop-survivors, show-revision, choose]
+      untested: *untested
+      steps: [expect-alerts, hold, fence, replay-silent, stop-survivors, show-revision, choose]
     no-survivor:
       summary: Restore a backup on {source} as a new cluster of one member, and then add the others.
       links: *restore-links
-      steps: [client, hold, fence, restore-backup, install, start-source, await-source, add-rest, check, restart-clients, release]
+      untested: {several-addresses: *several-urls}
+      steps:
+        [client, v2-keys, expect-alerts, hold, fence, restore-backup, install, start-source, await-source, expect-new-history,
+         add-rest, check, restart-clients, update-agent, release]
 
   steps:
     client:
       text: >-
-        Give etcdctl its certificates or login on each host (ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER). A restore needs
-        etcdutl 3.5.10 or later.
+        Give etcdctl its certificates or login on each host (ETCDCTL_CACERT, ETCDCTL_CERT, ETCDCTL_KEY, ETCDCTL_USER). Use etcdctl and
+        etcdutl of the servers' version. A restore needs etcdutl 3.5.10 or later, also for older servers.
+    v2-keys:
+      text: >-
+        Check whether the members run with --enable-v2, as etcd 3.4 and 3.5 can. A restore keeps no v2 keys, so export any that you need
+        from /v2/keys before you stop a survivor.
+    expect-new-history:
+      text: >-
+        Expect the warning `history-lost`, which says that the cluster came back without committed entries. A restore starts the Raft index
+        again even if it loses nothing, so ignore that warning and its step. `quorumwatch status` shows it for up to 15 minutes.
+    compare-running: {for: source, if: leader-changes, steps: [compare-endpoints]}
+    compare-endpoints:
+      on: others
+      if: leader-changes
+      at-source: true
+      text: On {source}, check that {member} is not ahead of it.
+      run: >-
+        revision() { ETCDCTL_ENDPOINTS=$1 etcdctl endpoint status --write-out=fields | sed -n 's/^"Revision" : //p'; };
+        test "$(revision {url})" -le "$(revision {source.url})"
+      otherwise: >-
+        {member} is ahead of {source}, or one of them did not respond. Ask for a new plan with every survivor in --intact and the newest in
+        --from, which compares their files.
+    # Where either member serves no clients, only the files can be compared.
+    compare-stopped: {steps: [compare-silent-others, compare-silent-source]}
+    compare-silent-others: {for: others, unless: leader-changes, steps: &compare [read-revision, compare-revision]}
+    compare-silent-source: {for: source, unless: leader-changes, steps: [compare-responding-others]}
+    compare-responding-others: {for: others, if: leader-changes, steps: *compare}
+    read-revision:
+      at-source: true
+      text: On {source}, read the revision. Paste the line that this prints into the shell on {member}.
+      run: >-
+        etcdutl snapshot status "${DATA_DIR:?}/member/snap/db" | awk -F', ' '{ print "export SOURCE_REVISION=" $2 }' | grep .
+      otherwise: The database of {source} cannot be read. Check DATA_DIR. If it is damaged, ask for a new plan with {source} in --lost.
+    compare-revision:
+      text: On {member}, check that it is not ahead of {source}.
+      run: >-
+        test "$(etcdutl snapshot status "${DATA_DIR:?}/member/snap/db" | awk -F', ' '{ print $2 }')" -le "${SOURCE_REVISION:?}"
+      otherwise: >-
+        Correct any error above, and repeat this step. Without one, {member} is ahead of {source}: ask for a new plan with every survivor
+        in --intact and {member} in --from.
     back-up:
       on: source
       text: On {member}, take a backup.
       run: &save mkdir -p "${BACKUP_DIR:?}" && ETCDCTL_ENDPOINTS={url} etcdctl snapshot save "$BACKUP_DIR/snapshot.db"
-    # etcd serves clients only once it has had a leader, and a learner gives no snapshot.
+    # etcd serves clients only once it has had a leader.
     take-snapshot:
       on: source
       if: leader-changes
-      unless: learner
       text: >-
         On {member}, take a snapshot while it still runs. If this fails, as it does with a password login, ask for the plan again with
         `--intact {member}`, which uses its files.
@@ -71,24 +119,21 @@ recovery:
       run: etcdutl snapshot status --write-out=table "${DATA_DIR:?}/member/snap/db"
     choose:
       text: Run the same `quorumwatch recover` again. Name every survivor in --intact, and the one with the highest revision in --from.
-    restore-source: {for: source, steps: [restore-snapshot, restore-files, restore-learner]}
+    restore-source: {for: source, steps: [restore-snapshot, restore-files]}
     restore-snapshot:
       if: leader-changes
-      unless: learner
       text: &restore-text On {member}, build the new cluster's data. The higher revision makes watchers reload.
       run: >-
         etcdutl snapshot restore "${BACKUP_DIR:?}/snapshot.db" --data-dir "${DATA_DIR:?}/restored" --name={name}
         --initial-cluster={name}={address} --initial-advertise-peer-urls={address} --initial-cluster-token="recovered-$(date +%s)"
         --bump-revision 1000000000 --mark-compacted
-    restore-files: &restore-files
+    restore-files:
       unless: leader-changes
       text: *restore-text
       run: >-
         etcdutl snapshot restore "${BACKUP_DIR:?}/data/member/snap/db" --skip-hash-check --data-dir "${DATA_DIR:?}/restored" --name={name}
         --initial-cluster={name}={address} --initial-advertise-peer-urls={address} --initial-cluster-token="recovered-$(date +%s)"
         --bump-revision 1000000000 --mark-compacted
-    restore-learner: {if: [leader-changes, learner], steps: [restore-learner-files]}
-    restore-learner-files: {<<: *restore-files, unless: []}
     restore-backup:
       on: source
       text: *restore-text
@@ -113,13 +158,21 @@ recovery:
     await-source:
       on: source
       repeat: true
-      text: Check that {member} serves. Clients can use the cluster from here on.
+      text: >-
+        Check that {member} serves. Clients can use the cluster from here on. If the check names an alarm, remove its cause and run
+        `etcdctl alarm disarm`.
       run: ETCDCTL_ENDPOINTS={url} etcdctl endpoint health
     remove-members: {for: lost, if: listed, steps: [remove-member]}
     remove-member:
       at-source: true
-      text: On {source}, remove {member} by its id.
-      run: ETCDCTL_ENDPOINTS={source.url} etcdctl member remove {id}
+      text: On {source}, remove {member} if the member list still has its old id and peer URL, and no learner.
+      run: >-
+        export ETCDCTL_ENDPOINTS={source.url}; etcdctl member list |
+        awk -F', ' -v id={id} -v url={address} '{ print } $1 == id && $4 == url { old = 1 } $6 == "true" { learner = 1 } END { exit !old || learner }' &&
+        etcdctl member remove {id}
+      otherwise: >-
+        {member} was not removed. If the list has it with another id or URL, it has been replaced: give the agent its current address.
+        If the list lacks it, go on. Otherwise promote or remove any learner, correct any error above, and repeat this step.
     # A new voter that fails to start can cost the quorum, and a learner cannot.
     add-lost: {for: lost, steps: &add [add-learner, set-aside, start-learner, promote]}
     add-rest: {for: rest, steps: *add}
@@ -134,7 +187,7 @@ recovery:
     promote:
       at-source: true
       repeat: true
-      text: On {source}, make {member} a voter.
+      text: On {source}, make {member} a voter. If authentication fails, use the leader's client URL.
       run: >-
         (export ETCDCTL_ENDPOINTS={source.url};
         etcdctl member promote "$(etcdctl member list | awk -F', ' -v url={address} '$4 == url { print $1 }')")

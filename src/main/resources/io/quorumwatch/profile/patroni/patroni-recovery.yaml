@@ -3,21 +3,34 @@ recovery:
 
   variables:
     DATA_DIR: the node's postgresql.data_dir
+    CURL_TLS: curl's options for a REST API with TLS, such as --cacert FILE; otherwise leave it unset
     NAME: the name of {member} in its Patroni configuration
 
   plans:
     replace:
       summary: Start an empty node in place of {lost}, which Patroni clones from the primary. The cluster keeps serving.
       links: {Patroni's guide: "https://patroni.readthedocs.io/en/latest/replica_bootstrap.html"}
-      steps: [client, hold, fence, grow, release]
+      untested: &untested
+        paused: &paused >-
+          The commands are not tested with a paused cluster, in which Patroni does not start PostgreSQL. Follow the link. Or, while the DCS
+          works, fence the lost nodes, run `patronictl resume`, which allows an automatic failover, and then ask again.
+      steps: [client, check-setup, expect-alerts, hold, fence, grow, update-agent, release]
     lost-primary:
       summary: Promote {source}, and then add new nodes.
       links: &failover {Patroni's procedure: "https://patroni.readthedocs.io/en/latest/rest_api.html"}
-      steps: [client, hold, fence, start-intact, copy-replicas, fail-over, await-primary, grow, release]
+      untested: *untested
+      steps: [client, check-setup, expect-alerts, hold, fence, start-intact, compare, copy-replicas,
+              fail-over, await-primary, grow, update-agent, release]
     lost-dcs:
       summary: Start an empty DCS, and let {source} fill it. If the DCS has a survivor, recover the DCS instead, which stops no node.
       links: {Patroni's FAQ: "https://patroni.readthedocs.io/en/latest/faq.html"}
-      steps: [client, hold, fence, stop-source, stop-others, copy-data, start-dcs, start-source, await-primary, start-others, grow, release]
+      untested:
+        failsafe: >-
+          Failsafe mode keeps the primary serving only while every node runs, and the tested commands would stop them. Stop no node, and
+          follow the link.
+        paused: *paused
+      steps: [client, check-setup, expect-alerts, hold, fence, compare, stop-source, stop-others, copy-data,
+              start-dcs, start-source, await-primary, start-others, grow, update-agent, release]
     find-newest:
       summary: >-
         Start PostgreSQL on every survivor, and ask again in a minute. If that changes nothing, compare the timeline and xlog that each
@@ -30,6 +43,29 @@ recovery:
   steps:
     client:
       text: On each host, point PATRONICTL_CONFIG_FILE at the node's configuration.
+    # The REST API does not show Citus, and a stopped node does not show a pause.
+    check-setup:
+      on: source
+      text: On {member}, check that the cluster is neither paused nor under Citus. If its service sets PATRONI_CITUS_GROUP, set that here too.
+      run: >-
+        grep -rhoE '^ *"?citus"?:|"pause": *true' "${PATRONICTL_CONFIG_FILE:?}" "${DATA_DIR:?}/patroni.dynamic.json";
+        test $? = 1 && test -z "${PATRONI_CITUS_GROUP:-}"
+      otherwise: >-
+        If a file was not found, correct the variables. Otherwise stop here, because these commands are not tested with a pause or Citus.
+        Follow https://patroni.readthedocs.io/en/latest/pause.html or https://patroni.readthedocs.io/en/latest/citus.html
+    compare:
+      on: others
+      at-source: true
+      text: On {source}, check that {member} is not ahead of it. First let a node that has just started finish replaying its WAL.
+      run: >-
+        other=$(curl -fsS -m 10 $CURL_TLS {url}/patroni) && own=$(curl -fsS -m 10 $CURL_TLS {source.url}/patroni) &&
+        highest() { echo "$1" | grep -oE "$2"'": *[0-9]+' | grep -oE '[0-9]+' | sort -n | tail -n 1; } &&
+        test "$(highest "$other" timeline)" = "$(highest "$own" timeline)" &&
+        test "$(highest "$other" location)" -le "$(highest "$own" location)"
+      otherwise: >-
+        {member} is ahead of {source}, is on another timeline, or shows no position. Once PostgreSQL runs on both, ask for a new plan
+        without --from. If it cannot run, or the timelines differ, compare their WAL with pg_waldump, and go on only if {source} has the
+        writes to keep.
     start-intact:
       on: survivors
       unless: in-group

@@ -12,6 +12,7 @@ recovery:
 
   variables:
     DATA_DIR: the path in the node's storage "raft" block
+    CONFIG_FILE: the file that has that block
     ID: the node_id of {member}, or the content of the file node-id in its DATA_DIR
     NAME: the node_id of {member}
     ADDRESS: the host and port in the cluster_addr of {member}, usually HOST:8201
@@ -35,6 +36,15 @@ recovery:
   steps:
     client:
       text: On each host, point the vault command at the local node, with a root token (VAULT_ADDR, VAULT_TOKEN and the TLS variables).
+    check-id:
+      on: survivors
+      text: On {member}, check that the id in this plan is its own. If its service sets VAULT_RAFT_NODE_ID, set that here too.
+      run: >-
+        own=$(sed -n 's/^[^#]*node_id"* *[=:] *"\([^"]*\)".*/\1/p' "${CONFIG_FILE:?}") &&
+        test "${VAULT_RAFT_NODE_ID:-${own:-$(cat "${DATA_DIR:?}/node-id")}}" = {id}
+      otherwise: >-
+        The id of {member} is not confirmed. Check CONFIG_FILE and DATA_DIR, and that this is no empty replacement. Then go on, but put its
+        own node_id into peers.json on every survivor.
     before-stop:
       text: >-
         Confirm that you have enough unseal keys, or that the auto-unseal service works, before you stop anything. Recovery keys cannot
@@ -51,8 +61,13 @@ recovery:
       run: vault operator unseal && vault status
     remove-peer:
       at-source: true
-      text: On {source}, remove {member} by its id.
-      run: vault operator raft remove-peer {id}
+      text: On {source}, remove {member} if the member list still has its old id and address.
+      run: >-
+        peers=$(vault operator raft list-peers) && echo "$peers" |
+        awk -v id={id} -v address={address} '$1 == id && $2 != address { print; exit 1 }' && vault operator raft remove-peer {id}
+      otherwise: >-
+        {member} was not removed. If the member list has it with another id or address, it has been replaced: give the agent its current
+        address, and ask for a new plan only if it is lost there too. Otherwise correct the error above, and repeat this step.
     set-aside:
       text: On the host that replaces {member}, move any data aside.
       run: >-

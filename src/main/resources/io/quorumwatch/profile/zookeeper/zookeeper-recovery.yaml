@@ -12,8 +12,8 @@ recovery:
   plans:
     replace:
       summary: Start an empty server in place of {lost}, with the same id and address. The ensemble keeps serving.
-      links: &guide {ZooKeeper's guide: "https://zookeeper.apache.org/doc/current/zookeeperAdmin.html"}
-      steps: [hold, fence, add-lost, release]
+      links: &guide {ZooKeeper's guide: "https://zookeeper.apache.org/doc/r3.9.5/zookeeperAdmin.html"}
+      steps: [expect-alerts, hold, fence, add-lost, update-agent, release]
     # A majority of empty servers can elect one of them, which then overwrites the survivors. In a bare majority every vote is needed, so
     # the newest survivor wins.
     lost-majority:
@@ -21,15 +21,16 @@ recovery:
       links: *guide
       by-election: true
       max-survivors: 2
-      steps: [hold, fence, stop-survivors, check-data, copy-data, copy-log, start-survivors, start-needed, await-needed, add-spare, release]
+      steps: [expect-alerts, hold, fence, stop-survivors, check-data, copy-data, copy-log, start-survivors, start-needed,
+              await-needed, add-spare, update-agent, release]
     no-survivor:
       summary: Fence the old servers, build a new ensemble and restore the same snapshot on every server.
-      links: {ZooKeeper's procedure: "https://zookeeper.apache.org/doc/current/zookeeperSnapshotAndRestore.html"}
+      links: {ZooKeeper's procedure: "https://zookeeper.apache.org/doc/r3.9.5/zookeeperSnapshotAndRestore.html"}
 
   steps:
     check-data:
       on: survivors
-      text: On {member}, check that there is data. If this fails, that server is lost too, and you need another plan.
+      text: On {member}, check that there is data. If this fails although DATA_DIR is right, ask for a plan with that server in --lost too.
       run: test "$(cat "${DATA_DIR:?}/version-2/currentEpoch")" -gt 0
     copy-log:
       on: survivors

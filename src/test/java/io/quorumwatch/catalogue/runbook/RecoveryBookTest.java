@@ -55,6 +55,8 @@ class RecoveryBookTest {
             {plans: {replace: {summary: x, steps: [fense]}}}    | unknown step "fense"
             {steps: {hold: {text: 'Stop {member}.'}}}           | unknown placeholder "member"
             {steps: {hold: {steps: [hold]}}}                    | do not contain themselves
+            {steps: {hold: {text: x, otherwise: y}}}            | no command
+            {plans: {replace: {summary: x, untested: {zz: y}}}} | a signal that this profile defines
             {steps: {hold: {text: x, do: stop}}}                | no member
             {steps: {hold: {text: x, on: lost, if: no-signal}}} | a signal that this profile defines
             """)

@@ -28,11 +28,15 @@ final class EtcdRecoveries {
         survivors.forEach(Host::kill);
         survivors.forEach(scene.cluster()::start);
         scene.expectRefusal("undeclared", scene.option("lost", lost));
+        scene.expectRefusal("may-hold-data", scene.option("lost", scene.members()));
         String options = scene.option("lost", lost) + scene.option("intact", survivors);
         Map<Host, String> tables = scene.follow("find-newest", options);
         Host newest = survivors.stream()
                 .max(Comparator.comparingLong(host -> revision(tables.get(host))))
                 .orElseThrow();
+        List<Host> older =
+                survivors.stream().filter(host -> !host.equals(newest)).toList();
+        scene.expectStop("lost-majority", options + scene.option("from", older), "compare-revision", "is ahead of");
         scene.follow("lost-majority", options + scene.option("from", List.of(newest)));
     }
 

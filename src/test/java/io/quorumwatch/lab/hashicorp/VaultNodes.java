@@ -254,6 +254,8 @@ final class VaultNodes implements Secured {
                 Map.of(
                         "DATA_DIR",
                         member.disk().toString(),
+                        "CONFIG_FILE",
+                        member.disk() + "/vault.hcl",
                         "VAULT_ADDR",
                         "https://" + member.address() + ":" + API_PORT,
                         "VAULT_TOKEN",

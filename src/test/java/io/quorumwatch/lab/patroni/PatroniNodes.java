@@ -100,6 +100,8 @@ final class PatroniNodes implements Recoverable {
                 member.disk() + "/data",
                 "PATRONICTL_CONFIG_FILE",
                 member.disk() + "/patroni.yaml",
+                "CURL_TLS",
+                "--cacert %1$s/ca.crt --cert %1$s/client.crt --key %1$s/client.key".formatted(testbed.files()),
                 "PGHOST",
                 member.address(),
                 "PGUSER",
@@ -386,7 +388,7 @@ final class PatroniNodes implements Recoverable {
         return switches;
     }
 
-    private void patronictl(String arguments) {
+    void patronictl(String arguments) {
         Commands.run(
                 "'%s' -c 'from patroni.ctl import ctl; ctl()' -c '%s' %s",
                 environment.resolve("bin/python"), testbed.hosts().get(0).disk().resolve("patroni.yaml"), arguments);

@@ -14,10 +14,11 @@ final class PatroniRecoveries {
     static List<RecoveryDrill> all() {
         return List.of(
                 new RecoveryDrill("lost-primary", 3, PatroniRecoveries::losePrimary),
-                new RecoveryDrill("lost-dcs", 3, PatroniRecoveries::loseDcs));
+                new RecoveryDrill("lost-dcs", 3, PatroniRecoveries::loseDcs),
+                new RecoveryDrill("untested-modes", 3, PatroniRecoveries::useUntestedModes));
     }
 
-    /** Both replicas are too far behind for an automatic failover, and the first is behind the second. */
+    /** Both replicas are too far behind for an automatic failover, and the first is behind the second, which restarts. */
     private static void losePrimary(Scene scene) {
         List<Host> primary = scene.members().subList(0, 1);
         scene.expectRefusal("not-lost", scene.option("lost", primary));
@@ -28,7 +29,32 @@ final class PatroniRecoveries {
                     .forEach(defect -> defect.repair().close());
             scene.erase(primary);
         }
+        List<Host> newer = scene.members().subList(2, 3);
+        String fromOlder = scene.option("lost", primary)
+                + scene.option("from", scene.members().subList(1, 2));
+        newer.forEach(Host::terminate);
+        Runnable check =
+                scene.expectStop("lost-primary", fromOlder + scene.option("intact", newer), "compare", "is ahead of");
+        scene.expectRefusal("not-newest", fromOlder);
+        check.run();
         scene.follow("lost-primary", scene.option("lost", primary));
+    }
+
+    /** A paused cluster and a lost DCS in failsafe mode get no commands. */
+    private static void useUntestedModes(Scene scene) {
+        PatroniNodes nodes = (PatroniNodes) scene.cluster();
+        nodes.patronictl("edit-config --force -s failsafe_mode=true");
+        nodes.patronictl("pause --wait");
+        List<Host> replica = scene.members().subList(2, 3);
+        scene.lose(replica);
+        scene.expectLinks("replace", scene.option("lost", replica), "paused");
+        nodes.patronictl("resume");
+        scene.expectSteps("replace", scene.option("lost", replica));
+        scene.follow("replace", scene.option("lost", replica));
+        scene.awaitHealthy();
+        try (Undo unused = nodes.store().freeze()) {
+            scene.expectLinks("lost-dcs", " --lost-dcs", "Failsafe mode");
+        }
     }
 
     /** One replica lacks the last writes, so it must not win the new DCS. */

@@ -6,8 +6,12 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Step;
 import io.quorumwatch.profile.Profiles;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -35,7 +39,7 @@ public final class DrillLedger {
 
     /** Adds the plans that a drill has passed, and drops the profile's outdated lines. */
     static void add(Path file, String profile, List<JsonNode> followed) throws IOException {
-        Set<String> lines = new TreeSet<>(Files.exists(file) ? Files.readAllLines(file) : List.of());
+        Set<String> lines = new TreeSet<>();
         for (JsonNode response : followed) {
             List<String> keys = response.path("steps").findValuesAsText("key");
             book(profile).plans().forEach((loss, plan) -> {
@@ -48,8 +52,17 @@ public final class DrillLedger {
             });
         }
         Set<String> current = required(profile);
-        lines.removeIf(line -> line.startsWith(profile + " ") && !current.contains(line));
-        Files.write(file, lines);
+        // Several labs can run side by side.
+        try (FileChannel channel = FileChannel.open(
+                        file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
+                FileLock unused = channel.lock()) {
+            new String(Channels.newInputStream(channel).readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .forEach(lines::add);
+            lines.removeIf(line -> line.startsWith(profile + " ") && !current.contains(line));
+            Channels.newOutputStream(channel.truncate(0))
+                    .write((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
+        }
     }
 
     private static RecoveryBook book(String profile) {

@@ -14,12 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /** Carries out a plan's steps: starts and stops members, and gives each command to a shell unchanged. */
 final class Paster {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
     private static final Duration REPEAT = Duration.ofMillis(1500);
+
+    /** A line that a command prints for the operator to paste on another host. */
+    private static final Pattern EXPORT = Pattern.compile("(?m)^export (\\w+)=(\\w+)$");
 
     private final Recoverable cluster;
     private final Consumer<String> log;
@@ -50,11 +54,7 @@ final class Paster {
     void carryOut(JsonNode step) {
         String key = step.path("key").asText();
         log.accept(key + " " + step.path("members"));
-        List<Host> hosts = cluster.testbed().hosts().stream()
-                .filter(host -> step.path("members")
-                        .valueStream()
-                        .anyMatch(name -> name.asText().equals(RecoveryAgent.nameOf(host))))
-                .toList();
+        List<Host> hosts = hosts(step);
         cluster.startService(key);
         switch (step.path("action").asText()) {
             case "stop" -> hosts.parallelStream().forEach(Host::terminate);
@@ -73,6 +73,23 @@ final class Paster {
                         step.path("repeat").asBoolean());
             }
         }
+    }
+
+    /** Pastes a check that must fail, and must print this way to go on. */
+    void expectFailure(JsonNode step, String advice) {
+        Host host = hosts(step).get(0);
+        if (run(host, step.path("command").asText(), "")
+                || !lastOutputs.get(host).contains(advice)) {
+            throw new IllegalStateException(step.path("key") + " did not fail with: " + advice);
+        }
+    }
+
+    private List<Host> hosts(JsonNode step) {
+        return cluster.testbed().hosts().stream()
+                .filter(host -> step.path("members")
+                        .valueStream()
+                        .anyMatch(name -> name.asText().equals(RecoveryAgent.nameOf(host))))
+                .toList();
     }
 
     private void paste(Host host, String command, String input, boolean repeat) {
@@ -104,6 +121,7 @@ final class Paster {
                 "BACKUP_DIR",
                 directory.resolve("backup " + plans + " of " + host.name()).toString());
         environment.putAll(cluster.shell(host));
+        EXPORT.matcher(printed).results().forEach(line -> environment.put(line.group(1), line.group(2)));
         try {
             Process process = builder.start();
             if (!process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {

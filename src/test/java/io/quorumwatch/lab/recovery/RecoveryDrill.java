@@ -1,17 +1,20 @@
 package io.quorumwatch.lab.recovery;
 
 import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
 /** A loss and the plans that repair it, on a cluster of this size. Those of five members keep their logs in separate directories. */
 public record RecoveryDrill(String name, int size, Consumer<Scene> script) {
 
-    /** The leader and two followers are lost, and one survivor has missed the last writes. */
+    /** The leader and two followers are lost with their hosts, and one survivor has missed the last writes. */
     public static final RecoveryDrill TWO_OF_FIVE = new RecoveryDrill("two-of-five", 5, scene -> {
         List<Host> lost = loseThreeOfFive(scene);
-        scene.expectSuggestion(lost);
+        scene.unplug(lost);
+        scene.expectSuggestion();
         scene.follow("lost-majority", scene.option("lost", lost));
     });
 
@@ -39,7 +42,12 @@ public record RecoveryDrill(String name, int size, Consumer<Scene> script) {
         survivor.forEach(Host::kill);
         scene.restartAgent();
         lost.forEach(scene.cluster()::start);
-        scene.expectRefusal("empty-member", scene.option("intact", survivor));
+        Time.require(
+                "the replacements have a leader",
+                Duration.ofMinutes(1),
+                () -> scene.cluster().leader().isPresent());
+        scene.expectRefusal("empty-member|undeclared", scene.option("intact", survivor));
+        scene.stopUnlessProvenEmpty(lost, scene.option("intact", survivor));
         scene.follow("lost-majority", scene.option("lost", lost) + scene.option("intact", survivor));
         replaceOne(scene);
     });
@@ -59,6 +67,7 @@ public record RecoveryDrill(String name, int size, Consumer<Scene> script) {
         scene.awaitHealthy();
         List<Host> lost = scene.members().subList(1, 2);
         scene.lose(lost);
+        scene.expectGuardedRemoval(lost.get(0));
         scene.follow("replace", scene.option("lost", lost));
     }
 }

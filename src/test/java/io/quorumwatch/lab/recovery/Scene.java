@@ -1,6 +1,7 @@
 package io.quorumwatch.lab.recovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.lab.drill.Workload;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Time;
@@ -123,16 +124,21 @@ public final class Scene implements AutoCloseable {
         expectRefusal("empty-member|undeclared", "");
         Time.sleep(Duration.ofSeconds(10));
         expectRefusal("empty-member|undeclared", "");
-        if (await("lost-majority|may-hold-data", option("lost", lost))
+        stopUnlessProvenEmpty(lost, "");
+    }
+
+    /** Stops the replacements if the agent refuses a plan while they run. */
+    public void stopUnlessProvenEmpty(List<Host> lost, String options) {
+        if (await("lost-majority|may-hold-data", option("lost", lost) + options)
                 .path("refused")
                 .asBoolean()) {
             lost.forEach(Host::kill);
         }
     }
 
-    /** Waits until {@code explain} ends with the command for these members. */
-    public void expectSuggestion(List<Host> lost) {
-        String command = "quorumwatch recover lab" + option("lost", lost).replace('=', ' ');
+    /** Waits until {@code explain} ends with the command, which names no member. */
+    public void expectSuggestion() {
+        String command = "quorumwatch recover lab --lost MEMBERS";
         Time.require("explain ends with " + command, PATIENCE, () -> {
             Time.sleep(Duration.ofSeconds(5));
             return agent.print("explain", "").strip().endsWith(command);
@@ -141,6 +147,50 @@ public final class Scene implements AutoCloseable {
 
     public void restartAgent() {
         agent.restart();
+    }
+
+    /** Makes the hosts vanish from the network until a plan has fenced them. */
+    public void unplug(List<Host> lost) {
+        untilFenced = Undo.all(lost.stream().map(cluster.testbed()::unplug).toList());
+    }
+
+    /** Waits for a plan that has only links, and this text among its facts. */
+    public void expectLinks(String reason, String options, String fact) {
+        Time.require("the plan has no steps because of: " + fact, PATIENCE, () -> {
+            JsonNode plan = await(reason, options);
+            return plan.path("steps").isEmpty() && plan.path("facts").toString().contains(fact);
+        });
+    }
+
+    public void expectSteps(String reason, String options) {
+        Time.require(
+                "the plan has steps",
+                PATIENCE,
+                () -> !await(reason, options).path("steps").isEmpty());
+    }
+
+    /** Follows a plan that rests on a wrong fact, until this check stops it with this advice. The result repeats the check. */
+    @CanIgnoreReturnValue
+    public Runnable expectStop(String reason, String options, String check, String advice) {
+        paster.begin();
+        for (JsonNode step : await(reason, options).path("steps")) {
+            if (step.path("key").asText().equals(check)) {
+                paster.expectFailure(step, advice);
+                return () -> paster.expectFailure(step, advice);
+            }
+            paster.carryOut(step);
+        }
+        throw new IllegalStateException("the plan has no step " + check);
+    }
+
+    /** Checks that the plan's removal, if it has one, stops when the member list has another address than the plan. */
+    public void expectGuardedRemoval(Host lost) {
+        for (JsonNode step : await("replace", option("lost", List.of(lost))).path("steps")) {
+            if (step.path("key").asText().startsWith("remove-")) {
+                String outdated = step.path("command").asText().replace(lost.address() + ":", "former-host:");
+                paster.expectFailure(((ObjectNode) step).put("command", outdated), "was not removed");
+            }
+        }
     }
 
     /** An option of the command, with the agent's names of these members. */
@@ -176,16 +226,19 @@ public final class Scene implements AutoCloseable {
     public Map<Host, String> follow(String reason, String options) {
         await(reason, options);
         // A dead leader's last packets can still reach a member that was cut off, which then reports a leader again.
-        Time.sleep(Duration.ofSeconds(5));
+        Time.sleep(Duration.ofSeconds(reason.equals("replace") ? 0 : 5));
         JsonNode plan = await(reason, options);
         String printed = agent.print("recover", options);
         log.accept("\n" + printed);
         if (plan.path("steps").isEmpty()) {
             throw new IllegalStateException("the plan has no steps");
         }
+        // Autopilot can remove a lost member before the command line asks.
+        List<String> current = await(reason, options).findValuesAsText("key");
         paster.begin();
         for (JsonNode step : plan.path("steps")) {
             if (step.has("command")
+                    && current.contains(step.path("key").asText())
                     && printed.lines()
                             .map(String::strip)
                             .noneMatch(step.path("command").asText()::equals)) {

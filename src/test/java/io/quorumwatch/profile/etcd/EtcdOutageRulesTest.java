@@ -135,6 +135,18 @@ class EtcdOutageRulesTest {
     }
 
     @Test
+    void severalPeerUrlsAreReportedForRecoveryPlans() {
+        String list = """
+                {"header": {}, "members": [{"ID": "1", "peerURLs": ["http://a:2380", "http://b:2380"]}]}""";
+        etcd.probes(member -> new ProbeResult(
+                new Connection(Looks.START, null, null, null),
+                Map.of(EtcdApi.MEMBERS.name(), new Response(200, list, null))));
+        etcd.run(2, IDLE);
+
+        assertThat(etcd.latest().status().attributes()).containsKey("several-addresses");
+    }
+
+    @Test
     void aStatusRequestThatHangsOutweighsAPassingHealthCheck() {
         etcd.probes(member -> new ProbeResult(
                 new Connection(Looks.START, null, null, null),
