@@ -1,6 +1,7 @@
 package io.quorumwatch.recovery;
 
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.state.ClusterState;
@@ -8,6 +9,7 @@ import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.Presence;
 import java.net.URI;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -42,11 +44,21 @@ enum Sight {
             return MOVED;
         }
         Presence presence = state.picture(now).presence(entry.member());
-        return presence.runs()
+        return runs(presence, check)
                         || isLinkedUnscraped(entry, member, check)
                         || (member != null && mayAccept(member, presence))
                 ? UNREADABLE
                 : SILENT;
+    }
+
+    /** Without a leader a learner sends nothing, so its links to hosts that are gone stay up for many minutes. */
+    private static boolean runs(Presence presence, DataCheck check) {
+        List<ObservedMember> linked = check.responding().stream()
+                .filter(peer -> peer.links().getOrDefault(presence.member(), false))
+                .toList();
+        boolean onlyLearners = !linked.isEmpty()
+                && linked.stream().allMatch(peer -> peer.signals().isTrue(Signal.LEARNER));
+        return presence.has(Presence.Witness.CHECK_PASSES) || (presence.runs() && !onlyLearners);
     }
 
     /** Whether the leader has a link to a member that the agent has never scraped under this identity. */

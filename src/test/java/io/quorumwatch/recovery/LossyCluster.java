@@ -39,6 +39,7 @@ final class LossyCluster {
     private final WatchPlan plan;
     private final Map<String, Function<String, MemberReading>> members = new TreeMap<>();
     private final List<Peer> list = new ArrayList<>();
+    private final Map<String, Map<String, Boolean>> links = new TreeMap<>();
     private boolean severalAddresses;
     private ClusterState state;
     private LastKnownMembers known;
@@ -138,7 +139,7 @@ final class LossyCluster {
                         false,
                         false,
                         signals.build(),
-                        Map.of(),
+                        links.getOrDefault(name, Map.of()),
                         identity(name),
                         null,
                         null,
@@ -165,6 +166,11 @@ final class LossyCluster {
     LossyCluster withSeveralAddresses() {
         severalAddresses = true;
         return this;
+    }
+
+    LossyCluster keepsLink(String member, String peer) {
+        links.put(member, Map.of(peer, true));
+        return with(member, "bonds", 1);
     }
 
     /** Changes one signal of a member that responds. */

@@ -423,6 +423,10 @@ class RecoveryPlannerTest {
 
         assertThat(restore.reason()).isEqualTo(Loss.LOST_MAJORITY);
         assertThat(List.of(replace, restore)).allSatisfy(plan -> assertOnlyLinks(plan, "with a learner"));
+
+        cluster.fails("m0", ScrapeFailure.UNREACHABLE, null).pass().pass();
+        assertThat(cluster.keepsLink("m3", "m0").lost("m0", "m1").reason()).isEqualTo(Loss.LOST_MAJORITY);
+        assertThat(cluster.keepsLink("m2", "m0").lost("m0", "m1").reason()).isEqualTo(Refusal.MAY_HOLD_DATA);
     }
 
     @Test
