@@ -157,7 +157,8 @@ class IncidentPromisesTest {
         });
         replay.showAdvice(change -> {
             adviceChanges.add(change);
-            RefusalPromise.check(change.advice());
+            RefusalPromise.check(
+                    change.advice(), config.clusters().stream().allMatch(each -> each.userProfile() != null));
             pinned.add(change);
         });
         replay.showMessages(pinned::add);

@@ -208,6 +208,7 @@ final class RestartText {
             return render(" Connections are unknown, because a {term:follower} lacks the signal hears-leader.");
         }
         boolean undefined = signal == Signal.BONDS
+                && state.plan().cluster().userProfile() != null
                 && state.plan().catalogue().metrics(signal.word()).isEmpty();
         return render(" No {term:member} has the signal ") + signal.word() + "."
                 + (undefined ? " Define it in the profile, or set `topology: leader` and define hears-leader." : "");

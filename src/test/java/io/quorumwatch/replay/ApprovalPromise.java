@@ -33,7 +33,7 @@ public final class ApprovalPromise {
                     .anyMatch(other ->
                             !other.name().equals(member) && other.signals().isTrue(Signal.LEADS));
         }
-        RefusalPromise.check(advice);
+        RefusalPromise.check(advice, state.plan().cluster().userProfile() != null);
     }
 
     public static void check(ClusterState state, Function<String, RestartAdvice> advice) {

@@ -78,8 +78,10 @@ class RecordedMessagesTest {
 
     @Test
     void aMessageAfterTheFaultStillNamesTheMember() {
-        assertThat(messagesOf("recordings/vault/freeze-leader").get(0))
-                .contains("is serving again", "The agent could not reach m0 for a while.");
+        assertThat(messagesOf("recordings/patroni/freeze-leader"))
+                .last()
+                .asString()
+                .contains("has recovered", "The agent could not reach m1 for a while.");
     }
 
     @Test

@@ -790,7 +790,7 @@ remedies:
     action: {inspect: [clients, configuration, network]}
   unknown.unreachable:
     - if: [detail.listening=true]
-      brief: *not-joined
+      brief: "{log-tail} to see why it has not joined. If you cannot log in, check that its host is up."
       step: [*not-joined, "Keep its data. If you cannot log in to {host}, it is off or rebooting, so check its console."]
       action: {inspect: log}
       then: {inspect: [host, network, process]}

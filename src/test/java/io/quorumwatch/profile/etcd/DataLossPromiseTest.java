@@ -26,7 +26,13 @@ public class DataLossPromiseTest {
             List.of("history-rewritten", "history-diverging", "history-lost", "revision-diverged");
 
     /** The recordings in which data was lost or differs. */
-    private static final Map<String, String> REAL_LOSSES = Map.of("revision-divergence", "revision-diverged");
+    private static final Map<String, String> REAL_LOSSES = Map.of(
+            "revision-divergence",
+            "revision-diverged",
+            "old-members-return",
+            "history-diverging",
+            "power-cut-restored",
+            "history-lost");
 
     /** 98 and 118 have rare cases: batches that are half applied several times in a row, and two leaders that take turns. */
     static IntStream seeds() {
