@@ -112,7 +112,7 @@ cluster:
     write-check: {is: write-check, description: "Tests writes through each member. Default: false."}
     backup: {is: backup, description: "Warns when the latest backup is overdue. Default: not monitored."}
     reconnect-every: {is: duration, description: "How often a new connection is opened. Default: 30s."}
-    critical: {is: flag, description: "With false, this cluster never makes /health return 503. Default: true."}
+    critical: {is: flag, description: "With false, this cluster never makes /health or /health/CLUSTER return 503; /health/CLUSTER/service still does. Default: true."}
     not-ready-on-page: {is: flag, description: "Overrides agent.not-ready-on-page for this cluster."}
     labels: {type: [object, "null"], additionalProperties: {is: text}, description: "Labels for routing notifications."}
     agents: {is: texts, description: "The agents of a fleet that may watch this cluster. Default: any."}
@@ -298,7 +298,7 @@ heartbeat:
   type: [object, string, "null"]
   keys:
     <<: *endpoint
-    interval: {is: duration, description: "How often the URL is called."}
+    interval: {is: duration, description: "How often the URL is called. Default: 1m."}
     method: {one-of: [POST, GET, post, get], description: "GET sends no body. Default: POST."}
 
 severity: {one-of: [info, warning, page, critical]}

@@ -77,7 +77,7 @@ class ReferenceTablesTest {
         return List.of(
                 key.equals("cluster-not-ready")
                         ? "page; [the delay depends on the evidence](../start/concepts.md#when-a-person-is-notified)"
-                        : rules.severities(key),
+                        : rules.severities(key).replace(" after ", ": ").replace(" immediately", ": 0s"),
                 rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
                 switch (RestartPolicy.worsenedByRestart(rules.plan().catalogue(), key)) {
                     case ANY -> "yes";

@@ -60,7 +60,8 @@ class ManualMessagesTest {
     private static String shortened(JsonObject body) {
         JsonObject copy = body.copy();
         copy.put("findings", JsonArray.of(copy.getJsonArray("findings").getValue(0)));
-        // Each has the fields of a cause that a message needs.
+        copy.put("facts", JsonArray.of(copy.getJsonArray("facts").getValue(0)));
+        copy.remove("causes");
         copy.remove("situations");
         return copy.encodePrettily().replace("\" : ", "\": ");
     }
