@@ -388,7 +388,7 @@ final class PatroniNodes implements Recoverable {
         return switches;
     }
 
-    void patronictl(String arguments) {
+    private void patronictl(String arguments) {
         Commands.run(
                 "'%s' -c 'from patroni.ctl import ctl; ctl()' -c '%s' %s",
                 environment.resolve("bin/python"), testbed.hosts().get(0).disk().resolve("patroni.yaml"), arguments);

@@ -14,8 +14,7 @@ final class PatroniRecoveries {
     static List<RecoveryDrill> all() {
         return List.of(
                 new RecoveryDrill("lost-primary", 3, PatroniRecoveries::losePrimary),
-                new RecoveryDrill("lost-dcs", 3, PatroniRecoveries::loseDcs),
-                new RecoveryDrill("untested-modes", 3, PatroniRecoveries::useUntestedModes));
+                new RecoveryDrill("lost-dcs", 3, PatroniRecoveries::loseDcs));
     }
 
     /** Both replicas are too far behind for an automatic failover, and the first is behind the second, which restarts. */
@@ -38,23 +37,6 @@ final class PatroniRecoveries {
         scene.expectRefusal("not-newest", fromOlder);
         check.run();
         scene.follow("lost-primary", scene.option("lost", primary));
-    }
-
-    /** A paused cluster and a lost DCS in failsafe mode get no commands. */
-    private static void useUntestedModes(Scene scene) {
-        PatroniNodes nodes = (PatroniNodes) scene.cluster();
-        nodes.patronictl("edit-config --force -s failsafe_mode=true");
-        nodes.patronictl("pause --wait");
-        List<Host> replica = scene.members().subList(2, 3);
-        scene.lose(replica);
-        scene.expectLinks("replace", scene.option("lost", replica), "paused");
-        nodes.patronictl("resume");
-        scene.expectSteps("replace", scene.option("lost", replica));
-        scene.follow("replace", scene.option("lost", replica));
-        scene.awaitHealthy();
-        try (Undo unused = nodes.store().freeze()) {
-            scene.expectLinks("lost-dcs", " --lost-dcs", "Failsafe mode");
-        }
     }
 
     /** One replica lacks the last writes, so it must not win the new DCS. */

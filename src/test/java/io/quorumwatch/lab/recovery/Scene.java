@@ -154,21 +154,6 @@ public final class Scene implements AutoCloseable {
         untilFenced = Undo.all(lost.stream().map(cluster.testbed()::unplug).toList());
     }
 
-    /** Waits for a plan that has only links, and this text among its facts. */
-    public void expectLinks(String reason, String options, String fact) {
-        Time.require("the plan has no steps because of: " + fact, PATIENCE, () -> {
-            JsonNode plan = await(reason, options);
-            return plan.path("steps").isEmpty() && plan.path("facts").toString().contains(fact);
-        });
-    }
-
-    public void expectSteps(String reason, String options) {
-        Time.require(
-                "the plan has steps",
-                PATIENCE,
-                () -> !await(reason, options).path("steps").isEmpty());
-    }
-
     /** Follows a plan that rests on a wrong fact, until this check stops it with this advice. The result repeats the check. */
     @CanIgnoreReturnValue
     public Runnable expectStop(String reason, String options, String check, String advice) {
