@@ -36,7 +36,8 @@ final class GuardedRules implements Rules {
         String type = rules instanceof FailedRules failed
                 ? failed.name()
                 : rules.getClass().getName();
-        name = type + " (" + concern.word() + ")";
+        // The built-in watchers share one class, so only the concern tells them apart.
+        name = type.startsWith("io.quorumwatch.watcher.") ? type + " (" + concern.word() + ")" : type;
     }
 
     /** Guards each class of the rules separately. {@code onIncomplete} is called during an assessment that may lack findings. */

@@ -129,7 +129,7 @@ class GuardedRulesTest {
                 .noneMatch(each -> each.state() == VerdictState.OK);
         assertThat(verdict("queue-full", "a").state()).isEqualTo(VerdictState.FIRING);
         assertThat(verdict("member-down", "a").state()).isEqualTo(VerdictState.OK);
-        assertThat(barrier.errors()).containsOnlyKeys(Own.class.getName() + " (member)");
+        assertThat(barrier.errors()).containsOnlyKeys(Own.class.getName());
 
         FAILING.remove();
         scrape(10, 30);
@@ -145,7 +145,7 @@ class GuardedRulesTest {
 
         assertThat(verdict("own", null).reason()).isEqualTo("rule-failed");
         assertThat(verdict("queue-full", "a").state()).isEqualTo(VerdictState.FIRING);
-        assertThat(barrier.errors()).containsOnlyKeys(Own.class.getName() + " (member)");
+        assertThat(barrier.errors()).containsOnlyKeys(Own.class.getName());
     }
 
     @Test
