@@ -156,7 +156,7 @@ final class Refusals {
                     !dcsDown,
                     Refusal.DCS_WORKS,
                     "No member reports that its DCS is unreachable. Leave out --lost-dcs if the DCS works."
-                            + " Otherwise keep Patroni running on a survivor, where the agent notices the loss after 20 s.");
+                            + " Otherwise keep a survivor running, where the agent notices the loss after 20 s.");
         }
         return when(
                 dcsDown,

@@ -122,7 +122,6 @@ recovery:
     restore-source: {for: source, steps: [restore-snapshot, restore-files]}
     restore-snapshot:
       if: leader-changes
-      unless: learner
       text: &restore-text On {member}, build the new cluster's data. The higher revision makes watchers reload.
       run: >-
         etcdutl snapshot restore "${BACKUP_DIR:?}/snapshot.db" --data-dir "${DATA_DIR:?}/restored" --name={name}

@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -158,8 +157,9 @@ class ProfileAuthoringVertxTest {
                 .contains("query self#length(queue) failed: ");
     }
 
-    static Set<String> builtInProfiles() {
-        return Profiles.load().names();
+    /** A profile that extends {@code raft} inherits its conditions, and must define the signals. */
+    static Stream<String> builtInProfiles() {
+        return Profiles.load().names().stream().filter(name -> !name.equals("raft"));
     }
 
     @ParameterizedTest
