@@ -23,6 +23,7 @@ public final class VertxSupport {
             "io.vertx.core.internal.http.WebSocketInternal",
             "io.vertx.core.internal.net.NetSocketInternal",
             "io.vertx.core.internal.resolver.NameResolver",
+            "io.vertx.core.net.impl.ConnectionBase",
             "io.vertx.core.net.impl.KeyStoreHelper",
             "io.vertx.pgclient.impl.PgSocketConnection",
             "io.vertx.pgclient.impl.codec.PgCodec",

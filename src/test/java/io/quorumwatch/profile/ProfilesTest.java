@@ -42,6 +42,7 @@ class ProfilesTest {
                         "netsy",
                         "nomad",
                         "patroni",
+                        "raft",
                         "vault",
                         "zipnet",
                         "zksync",
@@ -101,7 +102,7 @@ class ProfilesTest {
         assertThatThrownBy(() -> profiles.profile("zip"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(
-                        "no profile 'zip', expected one of [consul, etcd, interop, mosaik, netsy, nomad, patroni, vault, zipnet, zksync, zookeeper]");
+                        "no profile 'zip', expected one of [consul, etcd, interop, mosaik, netsy, nomad, patroni, raft, vault, zipnet, zksync, zookeeper]");
     }
 
     @Test
