@@ -59,6 +59,7 @@ class SmallestDeploymentsVertxTest {
             add(profile, profile, member("m0", serveRecorded(profile)));
         }
         addCommittees();
+        add("raft", "raft", member("m0", serveRaftReply()));
         add("zksync", "zksync", member("m0", serveExternalNode()));
         add("zksync-pair", "zksync", member("m0", serveExternalNode()), member("m1", serveExternalNode()));
         add(
@@ -109,6 +110,16 @@ class SmallestDeploymentsVertxTest {
         return server.url();
     }
 
+    private static String serveRaftReply() throws Exception {
+        MockApi server = new MockApi(vertx);
+        server.put(
+                "/raft",
+                200,
+                JsonObject.of("role", "leader", "term", 1, "leader", "m0", "peers", List.of(), "commit_index", 4)
+                        .encode());
+        return server.url();
+    }
+
     private static String serveExternalNode() throws Exception {
         return provider.serve(
                 new JsonObject(Files.readString(Path.of("src/test/resources/pages/zksync-external-node.json"))));
@@ -145,6 +156,7 @@ class SmallestDeploymentsVertxTest {
         "zookeeper, m0, false, m0 is the only server",
         "patroni, m0, false, m0 is the only node",
         "netsy, m0, false, m0 is the only node",
+        "raft, m0, false, m0 is the only member",
         "mosaik, m0, false, m0 is the only member",
         "zipnet, m0, false, m0 is the only voter",
         "zipnet, aggregator, true, causes an outage",
