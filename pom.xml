@@ -321,6 +321,10 @@
       <artifactId>microraft</artifactId>
       <version>${microraft.version}</version>
       <scope>test</scope>
+      <!-- Its POM lists a Maven plugin as a dependency. It needs only SLF4J. -->
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>

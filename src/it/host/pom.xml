@@ -29,6 +29,10 @@
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
       <version>@microraft.version@</version>
+      <!-- Its POM lists a Maven plugin as a dependency. It needs only SLF4J. -->
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
