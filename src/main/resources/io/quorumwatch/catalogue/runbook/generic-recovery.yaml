@@ -15,8 +15,9 @@ recovery:
         manager's restarts.
     expect-alerts:
       text: >-
-        Until the last step, Quorumwatch can report that {cluster} is down, and that {term:members} have stopped, restarted or not joined.
-        Ignore the steps in those messages, above all any to start a {term:member}. Do not ignore a report of two leaders.
+        Until the last step, Quorumwatch can report that the {term:members} in this plan have stopped, restarted or not joined.
+        Ignore the steps in those messages, above all any to start a {term:member}. Do not ignore a report of two leaders, or an outage
+        while {cluster} should serve.
     fence:
       on: lost
       do: stop

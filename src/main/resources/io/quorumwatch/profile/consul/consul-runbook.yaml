@@ -42,10 +42,10 @@ causes:
     explains: [member-down, client-check-failing, connectivity, leadership, progress]
     before: member-frozen
     remedy:
-      brief: Search the log of {member} for "decrypt", which means a wrong gossip key. Otherwise check that its gossip port is open.
-      check: Search the log of {member} for "decrypt". `consul members` shows what each side sees.
+      brief: Search the logs of {member} and its peers for "decrypt", which means a wrong gossip key. Otherwise check that its gossip port is open.
+      check: Search the logs of {member} and its peers for "decrypt". `consul members` shows what each side sees.
       step: >-
-        If the log has that word, correct the gossip key: a keyring file in its data directory overrides `encrypt`. Otherwise open TCP and UDP port
+        If one has that word, correct the gossip key of {member}: a keyring file in its data directory overrides `encrypt`. Otherwise open TCP and UDP port
         8301 between it and the other servers.
       action: {inspect: [log, network]}
       then: {repair: [configuration, network]}

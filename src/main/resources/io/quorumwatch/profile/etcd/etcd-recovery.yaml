@@ -107,7 +107,7 @@ recovery:
       unless: leader-changes
       do: start
       text: >-
-        Start {member} if it is stopped, and wait until its log shows that it is holding elections. It serves no clients, but has then
+        On {member}, start etcd if it is stopped, and wait until its log shows that it is holding elections. It serves no clients, but has then
         applied its WAL, except perhaps the last moment before a crash.
     copy-wal:
       on: survivors

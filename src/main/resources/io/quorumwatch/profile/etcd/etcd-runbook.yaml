@@ -278,7 +278,8 @@ causes:
       - brief: *cluster-id-mismatch-brief
         check: >-
           {member} runs but has not joined as {detail.id}. {log:cluster id mismatch|rejected|error}, and compare its --initial-cluster and
-          --initial-cluster-state with what member add printed.
+          --initial-cluster-state with what member add printed. A wrong cluster id stays in its data after the flags are corrected;
+          `quorumwatch recover --help` says how to get a plan to replace it.
         step: Keep its data directory.
         action: {inspect: log}
         then: {inspect: configuration}
