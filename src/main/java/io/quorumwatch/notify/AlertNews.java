@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -44,9 +45,13 @@ final class AlertNews {
      */
     static Alert withFurtherFaults(Alert alert) {
         News news = alert.news();
+        // During an outage, its own alert names the failed members. Another one would wake the person twice.
+        Outage outage = alert.content().outage();
+        boolean namesMembers = alert.channel().outage() || outage == null || !outage.open();
         List<String> further = news.differences().stream()
                 .filter(news.current()::contains)
-                .filter(key -> Statement.kindOf(key) == Statement.MEMBER || Statement.kindOf(key) == Statement.DATA)
+                .filter(key -> (namesMembers && Statement.kindOf(key) == Statement.MEMBER)
+                        || Statement.kindOf(key) == Statement.DATA)
                 .toList();
         if (further.isEmpty() || !news.hasStatements()) {
             return alert;
