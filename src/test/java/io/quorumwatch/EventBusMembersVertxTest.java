@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.subscriber.ClusterMembers;
@@ -19,7 +20,9 @@ import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +38,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -248,6 +252,24 @@ class EventBusMembersVertxTest {
         await(() -> assertThat(http.get("/api/v1/clusters/orders").body())
                 .contains(
                         "field term must be a whole number", "the reply is larger than", "the reply is no JsonObject"));
+        await(() -> assertThat(last().incident()).isNotNull());
+        awaitScrapes(12);
+        assertThat(http.get("/health/agent").body()).doesNotContain("Exception", "internal-error");
+        assertThat(last().incident().summary()).doesNotContain("URL");
+
+        assertNoAdviceAboutHosts();
+    }
+
+    @Test
+    void checkAcceptsTheFileOfAnEmbeddedAgent(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("agent.yaml"),
+                JsonObject.of("clusters", JsonArray.of(cluster())).encode());
+
+        CliHarness.Ended check = CliHarness.ofProgram().run("check", file.toString());
+
+        assertThat(check.code()).as(check.err()).isZero();
+        assertThat(check.out()).contains("eventbus:orders.raft.n1");
     }
 
     @Test
@@ -315,8 +337,8 @@ class EventBusMembersVertxTest {
             assertThat(Stream.concat(
                             Stream.of(incident.summary()),
                             Situation.of(incident).stream().map(Situation::next)))
-                    .allSatisfy(text ->
-                            assertThat(text).doesNotContainPattern("(?i)\\b(ports?|hosts?|firewall|ping|curl|DNS)\\b"));
+                    .allSatisfy(text -> assertThat(text)
+                            .doesNotContainPattern("(?i)\\b(ports?|hosts?|firewall|ping|curl|inspect|DNS)\\b"));
         }
     }
 }

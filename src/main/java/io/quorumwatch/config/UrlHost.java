@@ -82,4 +82,9 @@ public final class UrlHost {
         Matcher authority = AUTHORITY.matcher(url.getRawAuthority() == null ? "" : url.getRawAuthority());
         return authority.matches() ? authority.group(group) : null;
     }
+
+    /** The encoded path; empty without a URL, and for an event bus address. */
+    public static String path(@Nullable URI url) {
+        return url == null || url.isOpaque() ? "" : url.getRawPath();
+    }
 }

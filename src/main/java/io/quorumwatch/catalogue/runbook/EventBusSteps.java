@@ -17,6 +17,7 @@ final class EventBusSteps {
     private static final String ADAPTER = "Check that {member} is running, and that its adapter replies at {url}.";
     private static final String ADAPTERS =
             "Check that the silent members are running, and that their adapters reply on the event bus.";
+    private static final String REPLY = "Check what the adapter of {member} replies at {url}.";
     private static final String PEERS = "{log-tail}, and check its connections to its peers.";
     private static final String LOG = "{log-tail}.";
 
@@ -51,6 +52,9 @@ final class EventBusSteps {
                 remedy.allActions().stream().map(ActionSpec::action).toList();
         if (remedy.destructive() || actions.stream().anyMatch(action -> action.kind() == Action.Kind.STOP)) {
             return null;
+        }
+        if (remedy.template().contains("{inspect}")) {
+            return REPLY;
         }
         Set<Aspect> aspects =
                 actions.stream().flatMap(action -> action.aspects().stream()).collect(Collectors.toSet());

@@ -5,6 +5,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.profile.Profiles;
 import java.time.Duration;
@@ -72,7 +73,7 @@ public record ConfigWarning(String key, String reason, String text) {
 
     private static void trailingSlashes(ClusterConfig cluster, List<ConfigWarning> warnings) {
         for (MemberConfig member : cluster.members()) {
-            String path = member.metrics() == null ? "" : member.metrics().getRawPath();
+            String path = UrlHost.path(member.metrics());
             if (!path.endsWith("/")) {
                 continue;
             }

@@ -6,6 +6,8 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.EventBusAddress;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -111,9 +113,10 @@ final class SetupDiagnosis implements Diagnosis {
             String evidence = failure + ", but its peers have " + file.term("links") + " to every member";
             return Optional.of(proven(Cause.WRONG_ADDRESS, evidence, Step.of(Cause.WRONG_ADDRESS, member)));
         }
-        if (member.look().isWrongEndpoint()) {
+        // On the event bus, a malformed reply is more likely the fault of the adapter than of the address.
+        if (member.look().isWrongEndpoint() && EventBusAddress.of(member.member()) == null) {
             URI url = member.member().metrics();
-            boolean slash = url != null && url.getRawPath().endsWith("/");
+            boolean slash = UrlHost.path(url).endsWith("/");
             return Optional.of(proven(
                     Cause.WRONG_URL, failure, Step.of(slash ? "wrong-url.trailing-slash" : Cause.WRONG_URL, member)));
         }
@@ -126,7 +129,7 @@ final class SetupDiagnosis implements Diagnosis {
         ScrapeFailure failure = member.look().failure();
         return file.runbook().cause(Cause.METRICS_DISABLED) != null
                 && url != null
-                && url.getRawPath().endsWith("/metrics")
+                && UrlHost.path(url).endsWith("/metrics")
                 && (failure == ScrapeFailure.UNAUTHORIZED
                         || failure == ScrapeFailure.REDIRECT
                         || (hasStatus(member, 400) && !mayRequireTls(member)));
