@@ -21,7 +21,8 @@ class InteropRecordingsTest {
         Replayed replay = Replayed.of("recordings/interop/stall-after-kill");
 
         assertThat(replay.healthBetween(38, 85)).containsOnly(HealthStatus.NOT_READY);
-        assertThat(replay.incidentAt(90).severity()).isEqualTo(Severity.PAGE);
+        assertThat(replay.incidentAt(48).severity()).isEqualTo(Severity.PAGE);
+        assertThat(replay.incidentAt(85).severity()).isEqualTo(Severity.PAGE);
     }
 
     /** The second node gets no blocks from 19:53:32 to 19:56:42. Later scrapes lack responses that were too large to record. */
