@@ -48,6 +48,7 @@ final class ImpactRule {
                 || mayLockOutClients(state)
                 || (state.plan().needsQuorum()
                         && quorum.applies()
+                        && !quorum.commits()
                         && !quorum.voters()
                                 .haveMajorityWithout(voter -> voter.has(Presence.Witness.REFUSES) && !voter.runs()))
                 || (acceptsNoConnection(state) && !state.findings().roundProvesService(state, now))
