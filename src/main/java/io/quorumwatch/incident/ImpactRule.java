@@ -48,7 +48,7 @@ final class ImpactRule {
                 || mayLockOutClients(state)
                 || (state.plan().needsQuorum()
                         && quorum.applies()
-                        && !quorum.commits()
+                        && quorum.voters().count(voter -> voter.has(Presence.Witness.MAJORITY_COMMITS)) == 0
                         && !quorum.voters()
                                 .haveMajorityWithout(voter -> voter.has(Presence.Witness.REFUSES) && !voter.runs()))
                 || (acceptsNoConnection(state) && !state.findings().roundProvesService(state, now))

@@ -18,7 +18,11 @@ public final class SentencePromise {
 
     public static void check(Incident incident, ClusterState state) {
         assertThat(incident.summary()).doesNotContainPattern(CAPITAL).doesNotContainPattern("(\\S+ restarted)\\. \\1");
-        if (incident.impact() != null
+        // A member that has restarted as a new cluster serves alone.
+        boolean reset =
+                incident.situations().stream().anyMatch(each -> each.cause().equals("cluster-reset"));
+        if (!reset
+                && incident.impact() != null
                 && incident.impact().service() == Impact.Service.SERVING
                 && state.plan().needsQuorum()
                 && state.topology() == Topology.MESH) {
