@@ -147,12 +147,14 @@ class EtcdClusterIT {
         etcd.kill(1);
         etcd.kill(2);
 
+        // An agent that the machine has just paused warns first, and pages up to 30 s later.
         JsonNode verdict = verdicts.await(
                 "quorum-lost pages",
                 AFTER_ITS_HOLD,
                 said -> said.path("condition").asText().equals("quorum-lost")
-                        && said.path("state").asText().equals("firing"));
-        assertThat(verdict.path("severity").asText()).isIn("page", "critical");
+                        && said.path("state").asText().equals("firing")
+                        && said.path("severity").asText().equals("page"));
+        assertThat(verdict.path("evidence").path("gone").asInt()).isEqualTo(2);
         Eventually.passes("the loss is shown", Waiting.LIMIT, () -> {
             Answer health = agent.http().get("/health");
             assertThat(health.status()).isEqualTo(503);
