@@ -9,6 +9,8 @@ import java.time.Duration;
  */
 record Cost(String program, ResourceUsage usage, double scrapes, Duration window) {
 
+    private static final double MIN_SUCCESS = 0.99;
+
     Row row(Workload workload) {
         return Row.forComparison(
                 program,
@@ -22,13 +24,22 @@ record Cost(String program, ResourceUsage usage, double scrapes, Duration window
                                 usage.load()));
     }
 
-    Row against(Cost other, double target) {
+    /** A program that misses scrapes is overloaded, and its cost per scrape means nothing. */
+    Row against(Cost other, double target, Workload workload) {
+        if (!keepsUp(workload) || !other.keepsUp(workload)) {
+            return Row.withGoal(
+                    "CPU against " + other.program, "not comparable", "≤ " + target, false, "scrapes were missed");
+        }
         return Row.ratio(
                 "CPU against " + other.program,
                 millis() / other.millis(),
                 target,
                 "%.2f / %.2f ms".formatted(millis(), other.millis()),
                 program);
+    }
+
+    private boolean keepsUp(Workload workload) {
+        return scrapes >= MIN_SUCCESS * workload.scrapesIn(window);
     }
 
     private double millis() {

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,7 @@ record CostMeasure(String name, int clusters, int minutes) implements Measure.In
             if (launcher != null && equals(PLAIN)) {
                 List<Cost> baseline = measureAgent(Path.of(launcher), workload, targets, effort, rows);
                 int last = baseline.size() - 1;
-                rows.accept(agent.get(last).against(baseline.get(last), 0.8));
+                rows.accept(agent.get(last).against(baseline.get(last), 0.8, workload));
             }
         }
     }
@@ -91,13 +90,13 @@ record CostMeasure(String name, int clusters, int minutes) implements Measure.In
     private void compareWithPrometheus(Cost agent, Workload workload, Effort effort, Consumer<Row> rows) {
         PrometheusPeer prometheus = new PrometheusPeer(
                 workload, INTERVAL.multipliedBy(effort.pick(4, 1)), INTERVAL.multipliedBy(effort.pick(3, 1)));
-        CompletableFuture<Cost> alone = PrometheusPeer.meanwhile(prometheus::alone);
+
         if (equals(TLS)) {
             Cost probing = prometheus.withRulesAndExporter();
             rows.accept(probing.row(workload));
-            rows.accept(agent.against(probing, 1));
+            rows.accept(agent.against(probing, 1, workload));
         }
-        rows.accept(alone.join().row(workload));
+        rows.accept(prometheus.alone().row(workload));
     }
 
     private static String fleetOfOne() {

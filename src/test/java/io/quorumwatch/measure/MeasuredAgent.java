@@ -171,10 +171,16 @@ final class MeasuredAgent implements AutoCloseable {
         }
     }
 
+    /** Reads the loaded libraries, because only the latest lines of a large agent's log are kept. */
     String cryptography() {
-        return process.output().stream().anyMatch(line -> line.contains("native_crypto_loaded"))
-                ? "native cryptography"
-                : "the JDK's cryptography";
+        try {
+            String mappings = Files.readString(Path.of("/proc/" + process.pid() + "/maps"));
+            return mappings.contains("libamazonCorrettoCryptoProvider")
+                    ? "native cryptography"
+                    : "the JDK's cryptography";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** The peak heap and the longest collection since the launch. */

@@ -56,7 +56,7 @@ record ThreeMembersMeasure(String name, boolean mutualTls) implements Measure.In
                 Stream.of(ours, alone.join(), probing.join())
                         .map(cost -> cost.row(workload))
                         .forEach(rows);
-                rows.accept(ours.against(alone.join(), 1.3));
+                rows.accept(ours.against(alone.join(), 1.3, workload));
                 callers.rows("Agent").forEach(rows);
             }
         }
