@@ -9,7 +9,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -163,6 +168,30 @@ public final class RecordView {
         return MemberEvents.merged(observations).stream()
                 .filter(event -> !event.at().isAfter(now))
                 .toList();
+    }
+
+    /**
+     * Like {@link #events()}, to be listed beside the outages. An outage is dated from the last scrape that proved service, and the stop that
+     * caused it shows only in the next. Such a stop gets the outage's time, so that the effect does not precede its cause.
+     */
+    public List<MemberEvent> eventsBesideOutages(Duration scrapeInterval) {
+        // The scrapes of one round start within half an interval.
+        Duration uncertainty = scrapeInterval.plus(scrapeInterval.dividedBy(2));
+        NavigableSet<Instant> starts =
+                outages().stream().map(Outage::from).collect(Collectors.toCollection(TreeSet::new));
+        Map<String, Instant> previous = new HashMap<>();
+        List<MemberEvent> dated = new ArrayList<>();
+        for (MemberEvent event : events()) {
+            Instant earliest = Instants.later(
+                    previous.put(event.member(), event.at()), event.at().minus(uncertainty));
+            Instant start = event.kind().isAbsence() ? starts.floor(event.at()) : null;
+            dated.add(
+                    start != null && start.isAfter(earliest)
+                            ? new MemberEvent(event.kind(), start, event.member())
+                            : event);
+        }
+        dated.sort(Comparator.comparing(MemberEvent::at));
+        return dated;
     }
 
     /** The id of the incident that was open for most of the outage; null if there was none. */

@@ -1,10 +1,12 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -57,10 +59,12 @@ final class IncidentRoutes implements RouteSet {
     }
 
     private List<JsonObject> timeline(Incident incident) {
+        WatchPlan plan = directory.plan(incident.watched());
         return IncidentTimeline.of(
                 incident,
                 sources.history().records().view(incident, clock.wall()),
-                sources.incidents().activity().eventsOf(incident.id()));
+                sources.incidents().activity().eventsOf(incident.id()),
+                plan == null ? Duration.ZERO : plan.terms().pollEvery());
     }
 
     private JsonObject json(Incident incident) {

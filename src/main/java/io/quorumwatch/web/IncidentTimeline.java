@@ -39,11 +39,12 @@ final class IncidentTimeline {
     }
 
     /** The entries, oldest first. */
-    static List<JsonObject> of(Incident incident, RecordView record, List<IncidentEvent> activity) {
-        return new IncidentTimeline(incident, record).build(activity);
+    static List<JsonObject> of(
+            Incident incident, RecordView record, List<IncidentEvent> activity, Duration scrapeInterval) {
+        return new IncidentTimeline(incident, record).build(record.eventsBesideOutages(scrapeInterval), activity);
     }
 
-    private List<JsonObject> build(List<IncidentEvent> activity) {
+    private List<JsonObject> build(List<MemberEvent> events, List<IncidentEvent> activity) {
         Instant firstSymptom = record.recordedStartOf(incident);
         List<Outage> outages = record.outages().stream()
                 .filter(each ->
@@ -52,7 +53,7 @@ final class IncidentTimeline {
         Instant start = outages.isEmpty()
                 ? firstSymptom
                 : Instants.earlier(firstSymptom, outages.get(0).from());
-        addMembers(start);
+        addMembers(events, start);
         outages.forEach(this::add);
         addUnseen(start);
         add(incident.openedAt(), "incident-opened", new JsonObject());
@@ -73,9 +74,9 @@ final class IncidentTimeline {
     }
 
     /** Includes the earlier stop of a member that the incident is about. */
-    private void addMembers(Instant start) {
+    private void addMembers(List<MemberEvent> events, Instant start) {
         Map<String, MemberEvent> before = new HashMap<>();
-        for (MemberEvent event : record.events()) {
+        for (MemberEvent event : events) {
             if (event.at().isBefore(start)) {
                 before.put(event.member(), event);
             } else if (!event.at().isAfter(end)) {

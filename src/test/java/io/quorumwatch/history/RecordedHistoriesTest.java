@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The stored downtime is what the client of a modelled cluster felt, or is unseen, whatever happens to the agents. */
 @Tag("simulation")
@@ -179,6 +180,23 @@ class RecordedHistoriesTest {
                         "m2 UNREACHABLE 136",
                         "m1 RETURNED 156",
                         "m2 RETURNED 156");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void anOutageDoesNotPrecedeTheStopThatCausedIt(int pollSeconds) throws IOException {
+        start(1, pollSeconds);
+        etcd.stop(1);
+        run(35);
+        etcd.stop(2);
+        run(40);
+        RecordView record = view(0);
+
+        assertThat(record.eventsBesideOutages(Duration.ofSeconds(poll)))
+                .filteredOn(event -> event.kind().isAbsence())
+                .extracting(MemberEvent::at)
+                .containsExactly(
+                        record.events().get(0).at(), record.outages().get(0).from());
     }
 
     private void start(int size, int pollSeconds) throws IOException {
