@@ -7,6 +7,7 @@ import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
@@ -146,9 +147,39 @@ final class IncidentFacts {
         Stream<IncidentFact> seen = Stream.concat(
                 picture.changesSince(firstSymptomAt.minus(JUST_BEFORE)).stream().flatMap(IncidentFacts::ofChange),
                 file.verdicts().firing(now).stream().flatMap(this::ofVerdict));
-        return limited(Stream.concat(earlier.stream().filter(fact -> fact.kind().isChange()), seen)
+        List<IncidentFact> known = Stream.concat(
+                        earlier.stream().filter(fact -> fact.kind().isChange()), seen)
                 .distinct()
+                .toList();
+        return limited(Stream.concat(known.stream(), restartsByStartTime(firstSymptomAt, known))
                 .sorted(Comparator.comparing(fact -> Objects.requireNonNullElse(fact.since(), Instant.MIN))));
+    }
+
+    /** An agent that started during the incident never saw the earlier process of a member that was down. */
+    private Stream<IncidentFact> restartsByStartTime(Instant firstSymptomAt, List<IncidentFact> known) {
+        return state.members().stream()
+                .filter(member -> has(known, Kind.WAS_UNREACHABLE, member) && !has(known, Kind.RESTARTED, member))
+                .filter(member -> member.up() && startedUnwatched(member, firstSymptomAt))
+                .map(member -> new IncidentFact(
+                        Kind.RESTARTED,
+                        List.of(member.name()),
+                        List.of(),
+                        member.lifecycle().reachableSince(),
+                        null));
+    }
+
+    private boolean startedUnwatched(ObservedMember member, Instant since) {
+        Instant started = Instants.ofEpochSeconds(member.signals().get(Signal.START_TIME));
+        return started != null
+                && started.isAfter(since)
+                && state.members().stream()
+                        .flatMap(each -> Stream.ofNullable(each.connectivity().firstScrapeAt()))
+                        .allMatch(since::isBefore);
+    }
+
+    private static boolean has(List<IncidentFact> facts, Kind kind, ObservedMember member) {
+        return facts.stream()
+                .anyMatch(fact -> fact.kind() == kind && fact.members().contains(member.name()));
     }
 
     private Stream<IncidentFact> addresses(Instant since) {

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.Case;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A message says what was observed, and guesses no subsystem. */
@@ -79,6 +81,30 @@ class ObservedStepsTest {
         cluster.answers("m3").bonds(2, "m1", "m2").agentRestarts().passes(2);
 
         assertThat(message(cluster).title()).doesNotContain("stopped");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, m3 restarted.", "3600, The agent could not reach m3 for a while."})
+    void aRestartedAgentTellsARestartFromTheStartTime(int ageSeconds, String expected) {
+        Case cluster = Case.etcd(3)
+                .passes(10)
+                .refuses("m3")
+                .bonds(1, "m1", "m2")
+                .passes(10)
+                .firesFor("m3", "member-down");
+        assertThat(message(cluster).title()).contains("m3 has stopped");
+
+        cluster.passes(5)
+                .agentRestarts()
+                .passes(10)
+                .signal(Signal.START_TIME, (double) cluster.now().getEpochSecond() - ageSeconds, "m3")
+                .answers("m3")
+                .bonds(2, "m1", "m2")
+                .passes(10)
+                .calms("member-down", "m3");
+
+        IncidentSummary resolved = new IncidentSummary(cluster.ledger.evaluate(cluster.now()), cluster.plan());
+        assertThat(new MessageComposer(resolved).compose("").facts()).contains(expected);
     }
 
     @Test
