@@ -218,7 +218,9 @@ record NewsRule(boolean everyChange, boolean forPeople, Duration absenceGrace) {
                 if (SituationStatements.followsFromRestart(key, news)) {
                     yield STABILITY;
                 }
-                yield pages && !news.lastSaid(Statement.ACTION) ? Duration.ZERO : GATHERING;
+                boolean urgent =
+                        pages && !news.lastSaid(Statement.ACTION) && !SituationStatements.continuesProcedure(key, news);
+                yield urgent ? Duration.ZERO : GATHERING;
             }
             // A page that could only say "is down" has given the person nothing to work on yet.
             case FIRST_STEP ->

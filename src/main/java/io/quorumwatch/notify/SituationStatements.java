@@ -21,6 +21,8 @@ final class SituationStatements {
     private static final Set<Statement> OF_THE_STEP =
             Set.of(Statement.FIRST_STEP, Statement.ACTION, Statement.DISRUPTIVE_STEP);
 
+    private static final String RUN = Statement.ACTION.key(describe(Action.Kind.RUN, ""));
+
     private SituationStatements() {}
 
     /**
@@ -106,13 +108,16 @@ final class SituationStatements {
                                 + key.substring(start.length()));
     }
 
+    /** Whether the statement is a command of the procedure that the latest message began. Its reader may be running it already. */
+    static boolean continuesProcedure(String key, News news) {
+        return key.startsWith(RUN) && news.stillSays(Statement.FIRST_STEP);
+    }
+
     /** Whether the latest message gave the same step, and asked to run this command for other members. A further failure is news by itself. */
     static boolean repeatsStep(String key, News news) {
-        String run = Statement.ACTION.key(describe(Action.Kind.RUN, ""));
-        int endOfCommand = key.indexOf(' ', run.length());
-        return key.startsWith(run)
+        int endOfCommand = key.indexOf(' ', RUN.length());
+        return continuesProcedure(key, news)
                 && endOfCommand > 0
-                && news.stillSays(Statement.FIRST_STEP)
                 && news.latest().stream()
                         .anyMatch(said -> said.startsWith(key.substring(0, endOfCommand + 1))
                                 && news.current().contains(said));

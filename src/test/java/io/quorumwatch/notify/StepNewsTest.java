@@ -58,6 +58,17 @@ class StepNewsTest {
     }
 
     @Test
+    void theNextCommandOfAProcedureIsNewsOnlyIfItsReaderDoesNotRunIt() {
+        FirstStep disarm = step("Disarm it.", new Action(Action.Kind.RUN, M2, 1, List.of(), "disarm", false, false));
+        publish("member-frozen", disarm, 6);
+        publish("member-frozen", CHECK_PROCESS);
+        assertThat(world.slack.messages).hasSize(1);
+
+        publish("member-frozen", disarm, 12);
+        assertThat(world.slack.last().json().encode()).contains("Disarm it.");
+    }
+
+    @Test
     void aStepThatARestartedAgentWithholdsForAWhileIsNoNews() {
         publish("member-stopped", START);
 
@@ -89,6 +100,10 @@ class StepNewsTest {
 
     /** Then waits for longer than any news does. */
     private void publish(String key, FirstStep step) {
+        publish(key, step, 130);
+    }
+
+    private void publish(String key, FirstStep step, int seconds) {
         RankedCause cause = new RankedCause(
                 key,
                 Likelihood.VERY_LIKELY,
@@ -119,6 +134,6 @@ class StepNewsTest {
                 new Impact(Service.SERVING, Map.of("m2", "down"), new Impact.Voters(3, 2, 2)),
                 Durations.ZERO,
                 List.of()));
-        world.advance(130);
+        world.advance(seconds);
     }
 }
