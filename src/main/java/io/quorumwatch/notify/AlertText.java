@@ -15,6 +15,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -160,11 +161,20 @@ final class AlertText {
         return annotations;
     }
 
+    /** A symptom can come and go during a fault that has never ended. The oldest condition stands for the fault. */
+    private static boolean keepsReturning(Incident content) {
+        return content.conditions().stream()
+                .filter(IncidentCondition::firing)
+                .min(Comparator.comparing(IncidentCondition::since).thenComparing(each -> !each.flapping()))
+                .filter(IncidentCondition::flapping)
+                .isPresent();
+    }
+
     /** Explains what the words "firing" and "resolved" would leave out. */
     private static String status(Alert alert, ClusterContext context) {
         Incident content = alert.content();
         if (!content.resolved()) {
-            if (content.flapping()) {
+            if (keepsReturning(content)) {
                 return "This fault keeps returning.";
             }
             return context.absences().repeaters().isEmpty()

@@ -232,6 +232,15 @@ class AlertChangesTest {
     }
 
     @Test
+    void aFlappingSymptomOfALastingFaultIsNotCalledItsReturn() {
+        fire(
+                new IncidentCondition("partition", null, Severity.PAGE, Trouble.START.minusSeconds(60), true, null),
+                new IncidentCondition("member-lagging", "m2", Severity.WARNING, Trouble.START, true, null, true));
+
+        assertThat(world.slack.last().json().encode()).doesNotContain("keeps returning");
+    }
+
+    @Test
     void aRenamedClusterKeepsItsAlertsAcrossARestart() {
         fire(OUTAGE);
         world.settle();
