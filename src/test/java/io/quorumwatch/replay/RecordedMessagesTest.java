@@ -6,6 +6,8 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
@@ -124,6 +126,17 @@ class RecordedMessagesTest {
                 .contains("the peer certificate of etcd-2 and etcd-3 was invalid when last seen at 14:31:");
         assertThat(messages)
                 .noneMatch(message -> message.contains("agent's network") || message.contains("LimitNOFILE"));
+    }
+
+    @Test
+    void aServerThatLosesItsVoteStillLeavesNoMargin() {
+        Replayed starved = play("recordings/consul/starved-server");
+
+        assertThat(messages).singleElement().asString().contains("one more failure would lose quorum");
+        assertThat(new MessageComposer(new IncidentSummary(starved.incidentAt(84), null))
+                        .compose("")
+                        .facts())
+                .contains("consul-3 has no vote, and one more failure would lose quorum.");
     }
 
     @Test

@@ -34,7 +34,7 @@ record Match(Row row, List<Candidate> findings, List<Verdict> leads, boolean exp
                         .sorted()
                         .toList(),
                 titles.title(),
-                titles.guess(),
+                titles.fact(),
                 "",
                 null,
                 procedures.restarts(findings, noted()),

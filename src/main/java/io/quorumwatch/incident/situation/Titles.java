@@ -8,12 +8,15 @@ import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.Headlines;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Membership;
+import io.quorumwatch.state.picture.Quorum;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** The title of a match, from the source that its row names. */
+/** The title of a match, from the source that its row names, and the sentence that may follow it. */
 record Titles(Scene scene, Match match) {
 
     /** Returns null where the incident's facts state what is observed. */
@@ -28,9 +31,32 @@ record Titles(Scene scene, Match match) {
     }
 
     @Nullable
-    String guess() {
+    String fact() {
         boolean guesses = match.row().title() == Row.Title.HEADLINE_OR_GUESS && !isStated();
-        return guesses ? "A guess: " + headline() + "." : null;
+        return guesses ? "A guess: " + headline() + "." : lostVotes();
+    }
+
+    /** Autopilot takes the vote of a failing server. All remaining voters are then up, so their count does not show the risk. */
+    private @Nullable String lostVotes() {
+        ClusterState state = scene.file().state();
+        Membership membership = state.membership();
+        Quorum quorum = state.picture(scene.now()).quorum();
+        List<String> members = match.subjects().stream()
+                .filter(name -> membership.group().contains(name)
+                        && !membership.voters().contains(name))
+                .toList();
+        int voters = quorum.voters().total();
+        boolean needsAll = voters == quorum.voters().majority()
+                && voters == quorum.voters().joined();
+        if (members.isEmpty()
+                || !membership.listed()
+                || !quorum.applies()
+                || !needsAll
+                || !state.service(scene.now()).serves()) {
+            return null;
+        }
+        return Prose.list(members) + (members.size() == 1 ? " has" : " have")
+                + " no vote, and one more failure would lose quorum.";
     }
 
     /** A closed port alone does not show that a process has stopped, because a firewall or another listen address looks the same. */
