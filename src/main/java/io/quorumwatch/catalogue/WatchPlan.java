@@ -101,11 +101,12 @@ public final class WatchPlan {
                 committee.add(member.name());
             }
         }
-        Thresholds thresholds = Thresholds.of(cluster, terms(cluster, committee.size()), Catalogue.of(profile));
+        ClusterTerms terms = terms(cluster, committee.size());
+        Thresholds thresholds = Thresholds.of(cluster, terms, Catalogue.of(profile));
         boolean agent = cluster.name().equals(ClusterConfig.AGENT);
         Set<ConditionSpec> judged = new LinkedHashSet<>();
         for (ConditionSpec condition : thresholds.conditions()) {
-            if (isExpected(condition, cluster)
+            if (isExpected(condition, cluster, terms)
                     && condition.aboutTheAgent() == agent
                     && condition != Condition.UNIVERSE_INCIDENT) {
                 judged.add(condition);
@@ -119,9 +120,9 @@ public final class WatchPlan {
     }
 
     /** Some conditions mean nothing without their parameter. */
-    private static boolean isExpected(ConditionSpec condition, ClusterConfig cluster) {
+    private static boolean isExpected(ConditionSpec condition, ClusterConfig cluster, ClusterTerms terms) {
         if (condition == Condition.ROUND_STALL || condition == Condition.ROUND_SLOW) {
-            return !cluster.parameters().duration("round-period", Duration.ZERO).isZero();
+            return terms.expectsRounds();
         }
         return condition != Condition.CLIENTS_MISSING || expectsClients(cluster);
     }
