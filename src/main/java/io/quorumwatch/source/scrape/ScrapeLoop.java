@@ -54,7 +54,7 @@ final class ScrapeLoop implements MemberLoop {
             return reading;
         }
 
-        /** A bug in the reader fails only this scrape. Publishing nothing would look like a silent scrape.member(). */
+        /** A bug in the reader fails only this scrape. Publishing nothing would look like a silent member. */
         private MemberReading read(Look scrape) {
             try {
                 return fetching.reader().read(scrape);
