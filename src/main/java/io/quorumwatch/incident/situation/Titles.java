@@ -33,7 +33,11 @@ record Titles(Scene scene, Match match) {
     @Nullable
     String fact() {
         boolean guesses = match.row().title() == Row.Title.HEADLINE_OR_GUESS && !isStated();
-        return guesses ? "A guess: " + headline() + "." : lostVotes();
+        if (guesses) {
+            return "A guess: " + headline() + ".";
+        }
+        // An urgent step may stop the member, and a warning about quorum would make its reader hesitate.
+        return match.row().urgent() || scene.threatensData(match.findings().get(0)) ? null : lostVotes();
     }
 
     /** Autopilot takes the vote of a failing server. All remaining voters are then up, so their count does not show the risk. */
