@@ -3,6 +3,8 @@ package io.quorumwatch.incident.situation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Severity;
@@ -145,6 +147,34 @@ class ObservedStepsTest {
         assertThat(message(cluster).facts())
                 .as("%s", cluster.ledger.open())
                 .contains("m2 has taken over as the leader.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSlowDiskSaysWhetherItFailsTheMembersClients(boolean stalled) {
+        Case cluster = Case.etcd(3).passes(20).firesFor("m3", "fsync-slow");
+        Incident slow = cluster.ledger.evaluate(cluster.now());
+        Impact impact = new Impact(Impact.Service.SERVING, stalled ? Map.of("m3", "stalled") : Map.of());
+        Incident incident = new Incident(
+                slow.watched(),
+                slow.id(),
+                slow.state(),
+                slow.at(),
+                slow.openedAt(),
+                null,
+                slow.severity(),
+                slow.conditions(),
+                slow.causes(),
+                null,
+                impact,
+                slow.durations(),
+                slow.facts());
+
+        Message message = new MessageComposer(new IncidentSummary(incident, cluster.plan())).compose("");
+
+        assertThat(message.facts().contains("Requests through m3 may time out."))
+                .as("%s", message)
+                .isEqualTo(stalled);
     }
 
     private static Message message(Case cluster) {
