@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 final class Peer {
 
     static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** The first response also takes two TLS handshakes in a process that has just started. */
+    static final Duration FIRST_RESPONSE_TIMEOUT = Duration.ofSeconds(15);
+
     static final int MAX_QUEUED_BYTES = 4 * FleetTransport.MAX_MESSAGE_BYTES;
 
     /** Charged for each message, so that the limit also bounds the number of small ones. */
@@ -45,9 +49,9 @@ final class Peer {
         return now - lastResponse > TIMEOUT.toNanos();
     }
 
-    /** Returns whether the peer is new and its first response is not yet overdue. */
+    /** Returns whether a starting agent still waits for this peer. Without its state, the agent would open incidents a second time. */
     boolean isConnecting(long now) {
-        return name == null && !isOverdue(now);
+        return name == null && now - lastResponse <= FIRST_RESPONSE_TIMEOUT.toNanos();
     }
 
     /** Reserves queue space for a message, or returns false if the queue is full. */

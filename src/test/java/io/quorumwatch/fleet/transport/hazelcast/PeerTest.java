@@ -22,6 +22,22 @@ class PeerTest {
     }
 
     @Test
+    void aSlowFirstResponseIsReportedButAwaited() {
+        long late = Peer.TIMEOUT.toNanos() + 1;
+        assertThat(peer.isOverdue(late)).isTrue();
+        assertThat(peer.isConnecting(late)).isTrue();
+
+        peer.responded("b", 0, late);
+
+        assertThat(peer.isConnecting(late)).isFalse();
+    }
+
+    @Test
+    void aPeerThatNeverRespondsDoesNotHoldUpTheJoin() {
+        assertThat(peer.isConnecting(Peer.FIRST_RESPONSE_TIMEOUT.toNanos() + 1)).isFalse();
+    }
+
+    @Test
     void aResponseFreesOnlyWhatWasQueuedBeforeItsProbe() {
         int large = FleetTransport.MAX_MESSAGE_BYTES;
         assertThat(peer.reserve(large)).isTrue();
