@@ -193,6 +193,9 @@ public final class FleetCoordinator extends VerticleBase {
                 membership,
                 live.keySet(),
                 join.joining() && clusters.values().stream().anyMatch(SharedCluster::hasOpenIncident));
+        if (snapshot.view().joining() && !join.joining()) {
+            logJoined(live);
+        }
         AgentStatus own = new AgentStatus(
                 version, join.joining(), leavingSinceNanos != null, Set.copyOf(live.keySet()), settings);
         live.put(transport.self(), own);
@@ -225,6 +228,15 @@ public final class FleetCoordinator extends VerticleBase {
         }
         replicator.publish(own);
         checkpoints.copy(clusters);
+    }
+
+    /** Peers that are joining too share no incidents yet. */
+    private static void logJoined(SortedMap<String, AgentStatus> peers) {
+        List<String> sources = peers.entrySet().stream()
+                .filter(peer -> !peer.getValue().joining())
+                .map(Map.Entry::getKey)
+                .toList();
+        logger.atInfo().addKeyValue("state_from", String.join(",", sources)).log("fleet_joined");
     }
 
     private void checkReport(long nanos) {
