@@ -64,7 +64,7 @@ class FirstAlertIT {
 
             tutorial.run("kill -9", 0);
             JsonNode alert = awaitAlertAsPrinted(tutorial, open);
-            assertThat(tutorial.run("quorumwatch explain", 0))
+            assertThat(withoutElection(tutorial.run("quorumwatch explain", 0)))
                     .contains(tutorial.blocks("text").get(0));
             assertReadmeUsesWork(agent);
             assertLinksOpen(alert);
@@ -137,12 +137,17 @@ class FirstAlertIT {
         Eventually.passes("the alert reads as in the tutorial", Waiting.LIMIT, () -> {
             JsonNode annotations = alertmanager.get(path).json().at("/0/annotations");
             List<String> printed = tutorial.blocks("text").get(0).lines().toList();
-            assertThat(annotations.path("summary").asText()).startsWith(printed.get(0));
+            assertThat(withoutElection(annotations.path("summary").asText())).startsWith(printed.get(0));
             assertThat(annotations.path("cause").asText()).startsWith("member-stopped on etcd-2 (proven)");
             assertThat(annotations.path("next").asText())
                     .startsWith(printed.get(3).replaceFirst(" *next +", ""));
         });
         return alertmanager.get(path).json().get(0);
+    }
+
+    /** Any member may be the leader. The tutorial prints the message about a follower, and says what differs otherwise. */
+    private static String withoutElection(String message) {
+        return message.replaceAll(" again after [^,]*| The leader changed from [^.]*\\.", "");
     }
 
     private static void assertLinksOpen(JsonNode alert) {
