@@ -1,6 +1,5 @@
 package io.quorumwatch.history;
 
-import io.quorumwatch.bus.Signal;
 import io.quorumwatch.history.MemberEvent.Kind;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -86,8 +85,7 @@ final class MemberEvents {
 
     /** An agent that started during the absence knows of a restart only from the process's start time. */
     private static MemberEvent returnAfter(MemberEvent absence, ObservedMember member) {
-        Instant started = Instants.ofEpochSeconds(member.signals().get(Signal.START_TIME));
-        Kind kind = started != null && started.isAfter(absence.at()) ? Kind.RESTARTED : Kind.RETURNED;
+        Kind kind = member.startedAfter(absence.at()) ? Kind.RESTARTED : Kind.RETURNED;
         return event(kind, member.lifecycle().reachableSince(), member.name());
     }
 

@@ -7,7 +7,6 @@ import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
@@ -169,9 +168,7 @@ final class IncidentFacts {
     }
 
     private boolean startedUnwatched(ObservedMember member, Instant since) {
-        Instant started = Instants.ofEpochSeconds(member.signals().get(Signal.START_TIME));
-        return started != null
-                && started.isAfter(since)
+        return member.startedAfter(since)
                 && state.members().stream()
                         .flatMap(each -> Stream.ofNullable(each.connectivity().firstScrapeAt()))
                         .allMatch(since::isBefore);

@@ -339,6 +339,12 @@ public final class ObservedMember {
         return successes.lifecycle();
     }
 
+    /** Whether its process reports a start after this time, by its own clock. */
+    public boolean startedAfter(Instant time) {
+        Instant started = Instants.ofEpochSeconds(signals().get(Signal.START_TIME));
+        return started != null && started.isAfter(time);
+    }
+
     /** Since when it has been observed leading. Time in which it was unreachable does not count: it may have been paused. */
     public Instant leadsSince() {
         MemberReading last = lastSuccess();

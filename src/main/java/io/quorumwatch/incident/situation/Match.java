@@ -40,7 +40,11 @@ record Match(Row row, List<Candidate> findings, List<Verdict> leads, boolean exp
                 procedures.restarts(findings, noted()),
                 first.isProven(),
                 false,
-                row.urgent() || scene.threatensData(first));
+                isUrgent(scene));
+    }
+
+    boolean isUrgent(Scene scene) {
+        return row.urgent() || scene.threatensData(findings.get(0));
     }
 
     /** The conditions whose notes belong to its procedure. */

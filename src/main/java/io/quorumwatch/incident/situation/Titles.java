@@ -37,7 +37,7 @@ record Titles(Scene scene, Match match) {
             return "A guess: " + headline() + ".";
         }
         // An urgent step may stop the member, and a warning about quorum would make its reader hesitate.
-        return match.row().urgent() || scene.threatensData(match.findings().get(0)) ? null : lostVotes();
+        return match.isUrgent(scene) ? null : lostVotes();
     }
 
     /** Autopilot takes the vote of a failing server. All remaining voters are then up, so their count does not show the risk. */
