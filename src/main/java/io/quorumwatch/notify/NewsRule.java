@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * <table>
  * <caption>How long a difference must last</caption>
  * <tr><td>No wait<td>A page, a higher severity, a page's first outage, cause or action, the withdrawal of a destructive step, a resolution
- * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, failed member, action or risk to data
+ * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, failed member, action or risk to data, a procedure's next command
  * <tr><td>{@link #CONFIRMATION}<td>Service returns or is in doubt, a lower severity, a condition without a proven cause
  * <tr><td>{@link #STABILITY}<td>Lost sight of an outage, a fault that has ended, a recent failure or action that returns
  * </table>
