@@ -74,10 +74,10 @@ class LauncherIT {
 
     @ParameterizedTest
     @CsvSource({
-        "12000, 0, 14000, -Xms2250m -XX:MaxNewSize=1125m -XX:NewSize=1125m",
-        "6000, 0, 14000, -Xms1125m -XX:MaxNewSize=640m -XX:NewSize=562m",
-        "0, 2000, 14000, -Xms1125m -XX:MaxNewSize=640m -XX:NewSize=562m",
-        "1000, 0, 14000, -Xms187m -XX:MaxNewSize=640m -XX:NewSize=93m",
+        "12000, 0, 14000, -Xms3375m -XX:MaxNewSize=1687m -XX:NewSize=1687m",
+        "6000, 0, 14000, -Xms1687m -XX:MaxNewSize=843m -XX:NewSize=843m",
+        "0, 2000, 14000, -Xms1687m -XX:MaxNewSize=843m -XX:NewSize=843m",
+        "1000, 0, 14000, -Xms281m -XX:MaxNewSize=640m -XX:NewSize=140m",
         "6000, 0, 1200, -Xms600m -XX:NewSize=300m",
         "6000, 0, 300, -Xms150m",
         "100, 0, 14000, -XX:MaxNewSize=640m"
