@@ -89,7 +89,7 @@ record CostMeasure(String name, int clusters, int minutes) implements Measure.In
     /** At 6,000 members, the rules and the exporter would need more than two CPUs, so only {@link #TLS} has them. */
     private void compareWithPrometheus(Cost agent, Workload workload, Effort effort, Consumer<Row> rows) {
         PrometheusPeer prometheus = new PrometheusPeer(
-                workload, INTERVAL.multipliedBy(effort.pick(4, 1)), INTERVAL.multipliedBy(effort.pick(3, 1)));
+                workload, INTERVAL.multipliedBy(effort.pick(12, 1)), INTERVAL.multipliedBy(effort.pick(6, 1)));
 
         if (equals(TLS)) {
             Cost probing = prometheus.withRulesAndExporter();
