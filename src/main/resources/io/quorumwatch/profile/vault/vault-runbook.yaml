@@ -154,7 +154,7 @@ remedies:
     - if: [detail.needed]
       brief: Start and unseal {detail.needed_with_hosts}.
       step:
-        - Start and unseal {detail.needed} to restore quorum.
+        - Start and unseal {detail.needed} to restore quorum. A node that runs but is sealed does not vote, so unseal it too.
         - &start "{start}, then run `vault operator unseal` against it, unless it has auto-unseal."
       action: [{start: needed}, {run: unseal, of: needed}]
     - brief: >-
