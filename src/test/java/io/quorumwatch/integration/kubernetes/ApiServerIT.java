@@ -277,9 +277,13 @@ class ApiServerIT {
         String override = "{\"metadata\": {\"annotations\": {\"quorumwatch.io/allow-deletion\": %s}}}";
         pods.patch(GuardedPods.PODS + "etcd-0", override.formatted("\"true\""));
         assertThat(pods.deleteDryRun("etcd-0").status()).isEqualTo(200);
-        assertThat(Waiting.await(pods.evict("etcd-0", "{\"dryRun\": [\"All\"]}"))
-                        .status())
-                .isEqualTo(201);
+        // An eviction carries only the pod's name, so the guard learns of the annotation from its watch.
+        Eventually.passes(
+                "the eviction is admitted",
+                Waiting.LIMIT,
+                () -> assertThat(Waiting.await(pods.evict("etcd-0", "{\"dryRun\": [\"All\"]}"))
+                                .status())
+                        .isEqualTo(201));
         pods.patch(GuardedPods.PODS + "etcd-0", override.formatted("null"));
 
         String set = "/apis/apps/v1/namespaces/storage/statefulsets/etcd";
