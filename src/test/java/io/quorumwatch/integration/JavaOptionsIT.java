@@ -34,10 +34,10 @@ class JavaOptionsIT {
 
     /** The file is invalid, so the agent ends as soon as it has read it. */
     @ParameterizedTest
-    @CsvSource({"'', 150M", "-Xmx300m, 32M"})
+    @CsvSource({"'', 450M", "-Xmx300m, 32M"})
     void aLargeConfigurationGetsALargerInitialHeapUnlessTheUserSetsTheHeap(String options, String initial)
             throws IOException {
-        Path file = Files.writeString(directory.resolve("large.yaml"), "- 1234567\n".repeat(6400));
+        Path file = Files.writeString(directory.resolve("large.yaml"), "- 1234567\n".repeat(12_800));
         try (ChildProcess process = AgentProcess.command(
                 directory, options + " -Xlog:gc+init:stderr", List.of("run", "--config", file.toString()))) {
             assertThat(process.awaitLine("the heap", Waiting.LIMIT, line -> line.contains("Heap Initial Capacity")))
