@@ -75,7 +75,7 @@ record CostMeasure(String name, int clusters, int minutes) implements Measure.In
                         Long.toString(incidents),
                         Integer.toString(stopped),
                         incidents == stopped,
-                        "since the launch"));
+                        "in the latest lines of its log"));
                 rows.accept(agent.heap(program));
                 if (baseline == null) {
                     rows.accept(callers.responseTime("full", 3));

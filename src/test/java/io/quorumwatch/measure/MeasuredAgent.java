@@ -104,7 +104,7 @@ final class MeasuredAgent implements AutoCloseable {
                 "mock targets");
     }
 
-    /** How many incidents it has logged, also those that have resolved. */
+    /** How many incidents it has logged, also resolved ones. Only the latest lines are kept, so this is a lower bound for a large agent. */
     long incidentsOpened() {
         return process.output().stream()
                 .filter(line -> line.contains("incident_opened"))
