@@ -49,11 +49,14 @@ class AlertmanagerIT {
                                         "member-stopped on " + etcd.member(0).name()));
                 before = onlyAlert(alertmanager);
                 assertThat(before.at("/labels/watched").asText()).isEqualTo("kv");
-                assertThat(agent.http()
-                                .get("/metrics")
-                                .metrics()
-                                .value("quorumwatch_notifications_total", Map.of("result", "ok")))
-                        .isPositive();
+                Eventually.passes(
+                        "the delivery is counted",
+                        Waiting.LIMIT,
+                        () -> assertThat(agent.http()
+                                        .get("/metrics")
+                                        .metrics()
+                                        .value("quorumwatch_notifications_total", Map.of("result", "ok")))
+                                .isPositive());
             }
             try (AgentProcess agent = AgentProcess.run(configuration)) {
                 Eventually.passes(

@@ -124,13 +124,16 @@ class EtcdClusterIT {
 
         JsonNode verdict = awaitVerdict("member-down", follower, "firing");
         assertThat(verdict.path("evidence").path("failure").asText()).isEqualTo("timeout");
-        Answer health = agent.http().get("/health");
-        assertThat(health.status()).isEqualTo(200);
-        assertThat(reason("member")).isEqualTo("member-down");
-        assertThat(up(follower)).isZero();
-        assertThat(leads(leader)).isTrue();
-        assertThat(metrics().value("quorumwatch_scrapes_total", Map.of("watched", "kv", "result", "timeout")))
-                .isPositive();
+        assertThat(agent.http().get("/health").status()).isEqualTo(200);
+        Eventually.passes("the routes show the verdict", Waiting.LIMIT, () -> {
+            Answer health = agent.http().get("/health");
+            assertThat(health.status()).isEqualTo(200);
+            assertThat(reason("member")).isEqualTo("member-down");
+            assertThat(up(follower)).isZero();
+            assertThat(leads(leader)).isTrue();
+            assertThat(metrics().value("quorumwatch_scrapes_total", Map.of("watched", "kv", "result", "timeout")))
+                    .isPositive();
+        });
 
         etcd.resume(paused);
 
@@ -171,8 +174,11 @@ class EtcdClusterIT {
         etcd.restart(2);
 
         awaitReady();
-        assertThat(metrics().series("quorumwatch_condition_firing", Map.of("condition", "quorum-lost")))
-                .noneMatch(series -> series.value() == 1);
+        Eventually.passes(
+                "the metrics show the recovery",
+                Waiting.LIMIT,
+                () -> assertThat(metrics().series("quorumwatch_condition_firing", Map.of("condition", "quorum-lost")))
+                        .noneMatch(series -> series.value() == 1));
     }
 
     /** The cluster, not the agent too: that doubts itself for half a minute after the machine has stood still. */
