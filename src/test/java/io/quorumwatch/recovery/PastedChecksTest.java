@@ -42,7 +42,7 @@ class PastedChecksTest {
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+                .redirectOutput(directory.resolve("output").toFile());
         shell.environment()
                 .putAll(Map.of(
                         "DATA_DIR",
@@ -170,5 +170,32 @@ class PastedChecksTest {
         write("volume/currentEpoch", "after");
 
         assertThat(directory.resolve("backup/data/version-2/currentEpoch")).hasContent("before");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "zookeeper", "consul", "nomad", "vault"})
+    void aSecondCopyKeepsTheFirstAndSaysHowToGoOn(String profile) throws IOException, InterruptedException {
+        RecoveryAdvice plan = plan(profile);
+        write("backup/data/log", "original");
+        write("the data/log", "changed");
+
+        assertThat(passes(plan, "copy-data")).isFalse();
+        assertThat(directory.resolve("backup/data/log")).hasContent("original");
+        assertThat(directory.resolve("output")).content().contains("rename and keep them");
+
+        Files.move(directory.resolve("backup/data"), directory.resolve("backup/first"));
+        assertThat(passes(plan, "copy-data")).isTrue();
+        assertThat(directory.resolve("backup/data/log")).hasContent("changed");
+    }
+
+    @Test
+    void aFailedCopyOfAReplicaSaysHowToGoOn() throws IOException, InterruptedException {
+        write("bin/pg_basebackup", "#!/bin/sh\nexit 1\n");
+        assertThat(directory.resolve("bin/pg_basebackup").toFile().setExecutable(true))
+                .isTrue();
+
+        assertThat(passes(plan("patroni"), "copy-replicas")).isFalse();
+
+        assertThat(directory.resolve("output")).content().contains("keep it", "set BACKUP_DIR to a new directory");
     }
 }

@@ -33,6 +33,10 @@ recovery:
       on: survivors
       text: On {member}, copy the data.
       run: mkdir -p "${BACKUP_DIR:?}" && mkdir "$BACKUP_DIR/data" && cp -aL "${DATA_DIR:?}/." "$BACKUP_DIR/data"
+      # A new BACKUP_DIR would lack the snapshot that etcd's plan has saved by now.
+      otherwise: >-
+        The copy failed. If BACKUP_DIR has subdirectories from an earlier attempt, rename and keep them, because they
+        may have the only original data. Correct any other error above, and repeat this step.
     update-agent:
       text: >-
         If a replacement has a new address, put it in the agent's configuration now, unless discovery finds it, and reload the agent

@@ -102,6 +102,10 @@ recovery:
         (mkdir -p "${BACKUP_DIR:?}" && copy=$(cd "$BACKUP_DIR" && pwd) && set -- && for link in "${DATA_DIR:?}"/pg_tblspc/*;
         do [ ! -L "$link" ] || set -- "$@" --tablespace-mapping="$(readlink "$link")=$copy/tablespace-$(basename "$link")"; done &&
         pg_basebackup --checkpoint=fast --pgdata="$copy/data" "$@")
+      # Renaming an earlier copy would break its links to the tablespaces.
+      otherwise: &not-copied >-
+        The copy failed. If BACKUP_DIR has a copy from an earlier attempt, keep it, because it may have the only
+        original data, and set BACKUP_DIR to a new directory. Correct any other error above, and repeat this step.
     copy-received:
       on: survivors
       if: in-group
@@ -112,6 +116,7 @@ recovery:
       unless: in-group
       text: On {member}, copy the files. If PostgreSQL runs there, stop Patroni and PostgreSQL first.
       run: mkdir -p "${BACKUP_DIR:?}" && mkdir "$BACKUP_DIR/data" && cp -aL "${DATA_DIR:?}/." "$BACKUP_DIR/data"
+      otherwise: *not-copied
     fail-over:
       on: source
       text: >-
