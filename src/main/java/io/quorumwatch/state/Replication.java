@@ -29,6 +29,7 @@ public final class Replication {
     private final Episodes leaderLosses = new Episodes();
     private final LeaderContact contact = new LeaderContact();
     private double index = Double.NaN;
+    private double highestIndex;
     private Instant scrapedAt = Instant.MIN;
     private @Nullable Instant movedAt;
     private @Nullable Instant behindSince;
@@ -71,6 +72,9 @@ public final class Replication {
         }
         if (leader != null) {
             follow(leader, signal, reading, index > previous);
+        }
+        if (index > highestIndex || (!Double.isNaN(index) && leader != null && leaderIndex < highestIndex)) {
+            highestIndex = index;
         }
         if (!mesh) {
             contact.accept(state, member, leader);
@@ -134,6 +138,14 @@ public final class Replication {
         } else {
             leaderLosses.end(scrapedAt);
         }
+    }
+
+    /**
+     * The highest index that it has reported, or 0. Its files may still reach that after a restart, although it reports less. A leader that is
+     * behind that index resets it.
+     */
+    public double highestIndex() {
+        return highestIndex;
     }
 
     /** When it lost a leader that stayed in office. Its election timer ran out, so it was running and the leader's messages were late. */

@@ -61,11 +61,20 @@ class OutageStepsTest {
     void aFailoverSaysWhatItLoses() {
         FirstStep step = urgent("recordings/patroni/lagging", 80).firstStep();
 
-        assertThat(step.text()).contains("loses at least 11 MB");
+        assertThat(step.text()).contains("loses at least 11 MB").doesNotContain("unless");
         assertThat(step.actions()).containsExactly(Action.of(Action.Kind.START, List.of("pg-1")));
         assertThat(step.then().get(0).kind()).isEqualTo(Action.Kind.STOP);
         assertThat(step.then().get(1).command()).isEqualTo("failover");
         assertThat(step.then().get(1).losesWrites()).isTrue();
+    }
+
+    @Test
+    void aFailoverClaimsNoCertainLossOfWalThatARestartedReplicaHadReceived() {
+        FirstStep step =
+                urgent("recordings/patroni/delayed-replica-restarted", 95).firstStep();
+
+        assertThat(step.text()).contains("at least 4 MB of writes unless they are recovered from pg-2's WAL");
+        assertThat(step.actions()).containsExactly(Action.of(Action.Kind.START, List.of("pg-1")));
     }
 
     @Test

@@ -61,8 +61,9 @@ public final class SuccessorDiagnosis implements Diagnosis {
                 replicas,
                 Comparator.comparingDouble((MemberCase replica) -> lag(replica, primary))
                         .thenComparing(MemberCase::name));
-        Step step =
-                Step.of(CAUSE, primary).with("candidate", candidate.name()).with("loss", loss(lag(candidate, primary)));
+        Step step = Step.of(CAUSE, primary)
+                .with("candidate", candidate.name())
+                .with("loss", loss(candidate, primary, replicas));
         return List.of(Hypothesis.proven(
                 CAUSE,
                 null,
@@ -141,10 +142,22 @@ public final class SuccessorDiagnosis implements Diagnosis {
         return signals(primary).get(Signal.COMMIT_INDEX) - signals(replica).get(Signal.COMMIT_INDEX);
     }
 
-    private static String loss(double bytes) {
-        return bytes >= MEGABYTE
-                ? "at least " + (long) (bytes / MEGABYTE) + " MB of writes"
-                : "any writes that were not replicated";
+    /** A restarted replica reports only the WAL that it has replayed, so the figure is in doubt if one had received more. */
+    private static String loss(MemberCase candidate, MemberCase primary, List<MemberCase> replicas) {
+        long megabytes = (long) (lag(candidate, primary) / MEGABYTE);
+        if (megabytes < 1) {
+            return "any writes that were not replicated";
+        }
+        String loss = "at least " + megabytes + " MB of writes";
+        MemberCase furthest = Collections.max(replicas, Comparator.comparingDouble(SuccessorDiagnosis::received));
+        double neverReceived = signals(primary).get(Signal.COMMIT_INDEX) - received(furthest);
+        return neverReceived < megabytes * MEGABYTE
+                ? loss + " unless they are recovered from " + furthest.name() + "'s WAL"
+                : loss;
+    }
+
+    private static double received(MemberCase replica) {
+        return replica.history().replication().highestIndex();
     }
 
     private static Signals signals(MemberCase member) {
