@@ -19,8 +19,8 @@ public final class ConditionText {
     /** The prefix of a terminology placeholder, as in <code>{term:link}</code>. */
     public static final String TERM = "term:";
 
-    /** A shell variable or a Go template in a suggested command is not a placeholder. */
-    private static final Pattern PLACEHOLDER = Pattern.compile("(?<![$%{])\\{((?:term:[A-Z]?)?[a-z][a-z0-9_-]*)}");
+    /** A shell variable or a Go template in a suggested command is not a placeholder. Matching the brace first is faster. */
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(?<![$%{]\\{)((?:term:[A-Z]?)?[a-z][a-z0-9_-]*)}");
 
     /** Limits that are computed from a cluster's parameters. */
     private static final Map<String, String> FORMULAS = Map.of(
@@ -139,6 +139,9 @@ public final class ConditionText {
     }
 
     private static String fill(String template, Function<String, @Nullable String> values) {
+        if (template.indexOf('{') < 0) {
+            return template;
+        }
         return PLACEHOLDER
                 .matcher(template)
                 .replaceAll(match -> Matcher.quoteReplacement(

@@ -7,6 +7,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
 import java.net.URI;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Instructions about one member, as lower-case clauses. Text in backticks can be pasted into a POSIX shell. */
@@ -18,7 +19,7 @@ final class MemberCommands {
 
     private final String name;
     private final String host;
-    private final String url;
+    private final Supplier<String> url;
     private final @Nullable String authority;
     private final @Nullable String port;
     private final @Nullable String unit;
@@ -34,7 +35,8 @@ final class MemberCommands {
         String hostName = address == null ? null : UrlHost.host(address);
         name = member.name();
         host = Objects.requireNonNullElse(hostName, "the host of " + name);
-        url = Objects.requireNonNullElse(member.displayUrl(), "URL");
+        // Redaction is costly, and few steps show the URL.
+        url = () -> Objects.requireNonNullElse(member.displayUrl(), "URL");
         port = address == null || UrlHost.port(address) < 0 ? null : String.valueOf(UrlHost.port(address));
         authority = hostName == null ? null : hostName + ":" + Objects.requireNonNullElse(port, "443");
         unit = logSetting(member, "unit");
@@ -48,7 +50,7 @@ final class MemberCommands {
     MemberCommands(String noun) {
         name = "the " + noun;
         host = "its host";
-        url = "URL";
+        url = () -> "URL";
         port = "PORT";
         authority = "HOST:PORT";
         unit = null;
@@ -74,7 +76,7 @@ final class MemberCommands {
 
     /** The scrape URL without its secrets. */
     String url() {
-        return url;
+        return url.get();
     }
 
     String restart() {
@@ -141,7 +143,7 @@ final class MemberCommands {
 
     String metric(String metric) {
         return scraped
-                ? "run `curl -s " + quote(url) + " | grep " + quote(metric) + "`"
+                ? "run `curl -s " + quote(url()) + " | grep " + quote(metric) + "`"
                 : "check " + metric + " on " + name;
     }
 

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StepTemplate {
 
-    /** A shell variable or a Go template in a command is not a placeholder. */
-    static final Pattern PLACEHOLDER = Pattern.compile("(?<![$%{])\\{((?:log|metric|term):[^}]+|[a-z][a-z0-9_.-]*)}");
+    /** A shell variable or a Go template in a command is not a placeholder. Matching the brace first is faster. */
+    static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{(?<![$%{]\\{)((?:log|metric|term):[^}]+|[a-z][a-z0-9_.-]*)}");
 
     private static final Set<String> VALUES =
             Set.of("member", "host", "url", "cluster", "profile", "leader-name", "threshold");
@@ -94,6 +95,9 @@ public final class StepTemplate {
         boolean onEventBus =
                 member == null ? EventBusAddress.isUsedBy(plan.cluster()) : EventBusAddress.of(member) != null;
         String template = onEventBus ? EventBusSteps.adapt(original) : original;
+        if (template.indexOf('{') < 0) {
+            return template;
+        }
         String text = ASIDE.matcher(
                         commands.onHost().isEmpty() ? template.replace("{member} on {host}", "{member}") : template)
                 .replaceAll(aside -> clause(aside.group(1)) == null && value(key, aside.group(1)) == null
