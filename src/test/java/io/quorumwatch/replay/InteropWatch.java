@@ -154,7 +154,7 @@ final class InteropWatch implements AgentClock {
         } catch (IOException damaged) {
             session.checkpointLost();
         }
-        judge.agentRestarts();
+        judge.agentRestartsAt(now);
     }
 
     /** A log on chain a that can be referenced. */

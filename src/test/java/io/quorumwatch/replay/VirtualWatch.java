@@ -132,7 +132,13 @@ class VirtualWatch {
 
     /** Another agent takes over, which knows of the one before it what survives a restart. */
     void agentRestarts() {
+        agentRestartsAt(now);
+    }
+
+    /** The same after a downtime, in which nothing is evaluated. */
+    void agentRestartsAt(Instant start) {
         ClusterMemory memory = agent.memory(config.name(), now);
+        now = start.isAfter(now) ? start : now;
         cluster = begun();
         cluster.resume(memory);
         agent = newAgent();
