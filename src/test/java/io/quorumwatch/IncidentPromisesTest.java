@@ -1,5 +1,6 @@
 package io.quorumwatch;
 
+import static io.quorumwatch.lab.score.Replayed.sharedTrace;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.answer.AnswerPromises;
@@ -16,6 +17,7 @@ import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.judge.EvaluationOracle;
 import io.quorumwatch.lab.CauseScore;
 import io.quorumwatch.lab.MessageScore;
+import io.quorumwatch.lab.score.TrialTrace;
 import io.quorumwatch.notify.MessagePromises;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.etcd.DataLossPromiseTest;
@@ -166,9 +168,14 @@ class IncidentPromisesTest {
                     change.advice(), config.clusters().stream().allMatch(each -> each.userProfile() != null));
             pinned.add(change);
         });
-        replay.showMessages(pinned::add);
+        TrialTrace trace = sharedTrace(recording);
+        replay.showMessages(message -> {
+            pinned.add(message);
+            trace.countMessage();
+        });
         replay.showSnapshots(new AnswerPromises()::check);
         replay.showReadings(reading -> {
+            trace.add(reading);
             checkRestarts();
             scraped.add(reading.watched());
             Instant since = notReadySince.get(reading.watched());
@@ -180,6 +187,7 @@ class IncidentPromisesTest {
         });
         Map<String, EvaluationOracle> oracles = new HashMap<>();
         replay.showStates(state -> {
+            trace.add(state);
             promises.add(state);
             readiness.check(state);
             oracles.computeIfAbsent(state.plan().watched(), name -> new EvaluationOracle(state.plan()))
@@ -187,8 +195,11 @@ class IncidentPromisesTest {
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
                     .hear(state);
             Instant now = state.reading().answeredAt();
-            Function<String, RestartAdvice> advice = member ->
-                    RestartAdvice.of(clusters.get(state.plan().watched()).snapshot(now), member, now);
+            Map<String, RestartAdvice> advised = new HashMap<>();
+            Function<String, RestartAdvice> advice = member -> advised.computeIfAbsent(
+                    member,
+                    name -> RestartAdvice.of(
+                            clusters.get(state.plan().watched()).snapshot(now), name, now));
             ApprovalPromise.check(state, advice);
             UsableMemberPromise.check(state, advice);
             checkRestarts();

@@ -6,11 +6,13 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,6 +22,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -65,16 +68,28 @@ public record Replayed(
         checked = replays;
     }
 
+    /** The result of the checked replay, if there is one and it had no logs or maintenance windows to read. */
+    public static Optional<Replayed> checkedWithoutLogs(Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            boolean onlyScrapes = files.noneMatch(file -> file.toString().endsWith(".log"))
+                    && TestClusters.loadAll(directory.resolve(RecordingFiles.CONFIG))
+                            .maintenance()
+                            .isEmpty();
+            return onlyScrapes ? checked.result(directory) : Optional.empty();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** Replays a committed recording without its logs, once for all tests of a process. */
     static Replayed withoutLogs(Path directory) {
         return WITHOUT_LOGS.computeIfAbsent(
-                directory,
-                key -> of(
-                        key,
-                        new Replay(
-                                TestClusters.load(key.resolve(RecordingFiles.CONFIG)),
-                                Profiles.load(),
-                                Replay.Sight.PAGES)));
+                directory, key -> checkedWithoutLogs(key).orElseGet(() -> playWithoutLogs(key)));
+    }
+
+    private static Replayed playWithoutLogs(Path directory) {
+        List<ClusterConfig> clusters = TestClusters.load(directory.resolve(RecordingFiles.CONFIG));
+        return of(directory, new Replay(clusters, Profiles.load(), Replay.Sight.PAGES));
     }
 
     private static Replayed play(Path directory) {

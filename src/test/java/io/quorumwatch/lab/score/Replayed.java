@@ -14,17 +14,16 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.replay.AdviceChange;
 import io.quorumwatch.replay.RecordingFiles;
 import io.quorumwatch.replay.Replay;
-import io.quorumwatch.replay.SentMessage;
-import io.quorumwatch.state.Serving;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 
 /** Observes the current rules on a trial's recording. */
@@ -33,35 +32,42 @@ public final class Replayed {
     private static final Profiles PROFILES = Profiles.load();
     private static final ObjectMapper JSON = new ObjectMapper();
 
+    private static final Map<Path, TrialTrace> SHARED = new ConcurrentHashMap<>();
+
     private Replayed() {}
 
+    /** Returns the trace that a recording's checked replay fills, so that scoring needs no replay of its own. */
+    public static TrialTrace sharedTrace(Path recording) throws IOException {
+        Path truth = recording.resolve(Truth.FILE);
+        TrialTrace trace = new TrialTrace(
+                Files.exists(truth)
+                        ? Set.copyOf(JSON.readValue(truth.toFile(), Truth.class)
+                                .writes()
+                                .keySet())
+                        : Set.of());
+        SHARED.put(recording, trace);
+        return trace;
+    }
+
     public static Observed observe(Path recording, Truth truth, int lagging) throws IOException {
-        List<Status> health = new ArrayList<>();
-        Map<String, List<Status>> members = new TreeMap<>();
-        List<AdviceChange> advice = new ArrayList<>();
-        List<Incident> messages = new ArrayList<>();
         List<ClusterConfig> clusters = TestClusters.load(recording.resolve(RecordingFiles.CONFIG));
-        Replay replay = new Replay(clusters, PROFILES, Replay.Sight.PAGES);
-        replay.showHealth(change -> new Status(
-                        change.at().toEpochMilli(),
-                        change.status() == HealthStatus.NOT_READY ? 503 : 200,
-                        change.status().word() + " " + change.reasons().values())
-                .appendTo(health));
-        AtomicReference<Instant> now = new AtomicReference<>();
-        replay.showReadings(reading -> now.set(reading.answeredAt()));
-        replay.showStates(state -> truth.writes().keySet().forEach(member -> {
-            Serving serving = state.readiness(member, now.get()).forClients();
-            new Status(now.get().toEpochMilli(), serving.serves() ? 200 : 503, serving.label())
-                    .appendTo(members.computeIfAbsent(member, name -> new ArrayList<>()));
-        }));
-        replay.showAdvice(advice::add);
-        List<SentMessage> sent = new ArrayList<>();
-        replay.showMessages(sent::add);
-        replay.play(recording, message -> {
-            if (message instanceof Incident incident && incident.at().toEpochMilli() <= truth.endedAt()) {
-                messages.add(incident);
-            }
-        });
+        var checked = io.quorumwatch.replay.Replayed.checkedWithoutLogs(recording);
+        TrialTrace trace = checked.isPresent()
+                ? SHARED.get(recording)
+                : new TrialTrace(truth.writes().keySet());
+        var results =
+                checked.orElseGet(() -> io.quorumwatch.replay.Replayed.of(recording, tracedReplay(clusters, trace)));
+
+        List<Status> health = new ArrayList<>();
+        results.health()
+                .forEach(change -> new Status(
+                                change.at().toEpochMilli(),
+                                change.status() == HealthStatus.NOT_READY ? 503 : 200,
+                                change.status().word() + " " + change.reasons().values())
+                        .appendTo(health));
+        List<Incident> messages = results.incidents().stream()
+                .filter(incident -> incident.at().toEpochMilli() <= truth.endedAt())
+                .toList();
         List<IncidentChange> incidents = new ArrayList<>();
         for (Incident incident : messages) {
             IncidentChange.of(incident.at().toEpochMilli(), JSON.valueToTree(JsonForm.of(incident)))
@@ -69,12 +75,20 @@ public final class Replayed {
         }
         return new Observed(
                 health,
-                members,
+                trace.readiness(),
                 incidents,
-                sample(advice, truth),
-                sent.size(),
+                sample(results.advice(), truth),
+                trace.messages(),
                 lagging,
                 stated(messages, clusters.get(0)));
+    }
+
+    private static Replay tracedReplay(List<ClusterConfig> clusters, TrialTrace trace) {
+        Replay replay = new Replay(clusters, PROFILES, Replay.Sight.PAGES);
+        replay.showReadings(trace::add);
+        replay.showStates(trace::add);
+        replay.showMessages(message -> trace.countMessage());
+        return replay;
     }
 
     /** Receivers differ in what they are sent, so every change of an incident's text counts as a message. */
