@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Checks the guard's promises over seeded histories of a {@link SimulatedCluster}, with learners, budgets, retries and reloads. */
-@Tag("simulation")
+@Tag("slow")
 @ExtendWith(VertxExtension.class)
 class GuardHistoriesTest {
 

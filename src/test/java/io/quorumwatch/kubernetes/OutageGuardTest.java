@@ -77,7 +77,6 @@ class OutageGuardTest {
     }
 
     /** A script without a reservation restarts whichever member is approved. */
-    @Tag("simulation")
     @ParameterizedTest
     @MethodSource("seeds")
     void aFrozenMajorityIsRestartedInTurnAndNoSurvivorIs(int seed, Vertx vertx) throws Exception {

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @ExtendWith(VertxExtension.class)
-@Tag("simulation")
+@Tag("slow")
 class PodGuardVertxTest {
 
     private static final String COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector";

@@ -64,7 +64,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What {@link Addresses} promises of order, repetition and silence. Results are checked in virtual time, through an outage and then a minute
  * without scrapes. Readings, events, doubts and refreshes are checked on a whole agent with mock members, also in virtual time.
  */
-@Tag("simulation")
+@Tag("slow")
 class AddressPromisesVertxTest {
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(5);

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same readings give the same verdicts, incidents and health on the event bus and in a replay. */
-@Tag("simulation")
+@Tag("slow")
 class LiveParityVertxTest {
 
     @ParameterizedTest
