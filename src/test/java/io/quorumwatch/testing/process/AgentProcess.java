@@ -73,7 +73,7 @@ public final class AgentProcess implements RunningAgent {
                 "QUORUMWATCH_JAR",
                 Programs.jar().toString(),
                 "QUORUMWATCH_JAVA_OPTIONS",
-                JAVA_OPTIONS + " " + javaOptions,
+                String.join(" ", JAVA_OPTIONS, ClassArchive.options(), javaOptions),
                 "JAVA_HOME",
                 System.getProperty("java.home"));
         return ChildProcess.start("quorumwatch " + arguments.get(0), directory, environment, command);
@@ -109,7 +109,7 @@ public final class AgentProcess implements RunningAgent {
         files.close();
     }
 
-    private static AgentProcess start(WorkDirectory files, String javaOptions, List<String> arguments) {
+    static AgentProcess start(WorkDirectory files, String javaOptions, List<String> arguments) {
         ChildProcess process = command(files.path(), javaOptions, arguments);
         try {
             String started =
