@@ -22,6 +22,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>17</maven.compiler.release>
     <main.class>io.quorumwatch.Quorumwatch</main.class>
+    <build.folder>target</build.folder>
     <classes.folder>classes</classes.folder>
     <executable.name>quorumwatch</executable.name>
     <maven.test.skip>false</maven.test.skip>
@@ -385,6 +386,7 @@
   </dependencies>
 
   <build>
+    <directory>${project.basedir}/${build.folder}</directory>
     <outputDirectory>${project.build.directory}/${classes.folder}</outputDirectory>
     <testResources>
       <testResource>

@@ -59,12 +59,13 @@ java_home_of() {
 }
 
 # An installed Maven saves a download; one older than 3.8 is too old for the plugins, and the wrapper fetches its own.
+# maven_prefix is an optional command that starts it.
 maven() {
   if mvn -v 2>/dev/null | sed -n '1s/.*Maven \([0-9]*\)\.\([0-9]*\).*/\1 \2/p' | {
     read -r major minor && { [ "$major" -gt 3 ] || { [ "$major" -eq 3 ] && [ "$minor" -ge 8 ]; }; }
   }; then
-    nice -n "${niceness:-0}" mvn --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
+    ${maven_prefix:-} mvn --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
   else
-    nice -n "${niceness:-0}" sh "$home/mvnw" --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
+    ${maven_prefix:-} sh "$home/mvnw" --batch-mode --no-transfer-progress --file "$home/pom.xml" "$@"
   fi
 }
