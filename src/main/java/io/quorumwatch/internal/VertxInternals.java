@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.StreamSupport;
 import org.jspecify.annotations.Nullable;
 
@@ -141,6 +142,11 @@ public final class VertxInternals {
         }
     }
 
+    /** Passes every lookup through the decorator. Only for a new instance that the executable owns. */
+    public static void decorateLookups(Vertx vertx, UnaryOperator<HostLookup> decorator) {
+        DecoratedResolvers.install(((VertxInternal) vertx).nameResolver(), decorator);
+    }
+
     /** Resolves a host as a Vert.x client does. */
     public static Future<InetAddress> resolve(Vertx vertx, String host) {
         return ((VertxInternal) vertx).nameResolver().resolve(host);
@@ -161,11 +167,13 @@ public final class VertxInternals {
     /** Like {@link #resolveAll}, but bypasses the cache. The resolver is shared, and ends with the event loops. */
     public static Future<List<InetSocketAddress>> resolveUncached(Vertx vertx, String host) {
         record Uncached(NameResolver resolver) implements Shareable {}
-        var options = new AddressResolverOptions(
-                ((VertxInternal) vertx).nameResolver().options());
+        NameResolver cached = ((VertxInternal) vertx).nameResolver();
+        var options = new AddressResolverOptions(cached.options());
         options.setCacheMinTimeToLive(0).setCacheMaxTimeToLive(0).setCacheNegativeTimeToLive(0);
         LocalMap<String, Uncached> shared = vertx.sharedData().getLocalMap("quorumwatch.resolvers");
-        return shared.computeIfAbsent("uncached", key -> new Uncached(new NameResolver(vertx, options)))
+        return shared.computeIfAbsent(
+                        "uncached",
+                        key -> new Uncached(DecoratedResolvers.decorateLike(cached, new NameResolver(vertx, options))))
                 .resolver()
                 .resolveAll(host);
     }

@@ -40,6 +40,7 @@ public final class FakeNameServer {
     private final List<String> questions = new CopyOnWriteArrayList<>();
     private volatile int code;
     private volatile boolean silent;
+    private volatile @Nullable String silentDomain;
     private volatile int mostByUdp = Integer.MAX_VALUE;
 
     private FakeNameServer(NetServer tcp, DatagramSocket socket) {
@@ -49,11 +50,15 @@ public final class FakeNameServer {
 
     /** A name server on a free port that knows nothing. */
     public static FakeNameServer start(Vertx vertx) throws TimeoutException {
+        return start(vertx, "127.0.0.1", 0);
+    }
+
+    public static FakeNameServer start(Vertx vertx, String host, int port) throws TimeoutException {
         NetServer tcp = vertx.createNetServer();
         DatagramSocket socket = vertx.createDatagramSocket();
         FakeNameServer server = new FakeNameServer(tcp, socket);
-        await(tcp.connectHandler(server::converse).listen(0, "127.0.0.1"));
-        await(socket.handler(server::answer).listen(tcp.actualPort(), "127.0.0.1"));
+        await(tcp.connectHandler(server::converse).listen(port, host));
+        await(socket.handler(server::answer).listen(tcp.actualPort(), host));
         return server;
     }
 
@@ -83,6 +88,11 @@ public final class FakeNameServer {
     /** From now on it says nothing, or speaks again. */
     public void isSilent(boolean nothing) {
         silent = nothing;
+    }
+
+    /** From now on, UDP queries for names in this domain get no reply. */
+    public void ignores(String domain) {
+        silentDomain = domain;
     }
 
     /** From now on no more than so many records fit into an answer by UDP; whoever wants all must ask again by TCP. */
@@ -123,8 +133,13 @@ public final class FakeNameServer {
 
     private void answer(DatagramPacket packet) {
         Buffer answer = answer(packet.data(), mostByUdp);
-        if (!silent) {
-            socket.send(answer, packet.sender().port(), packet.sender().host()).onFailure(ignored -> {});
+        String domain = silentDomain;
+        boolean ignored = domain != null
+                && packet.data()
+                        .toString(StandardCharsets.ISO_8859_1)
+                        .contains(name(domain).toString());
+        if (!silent && !ignored) {
+            socket.send(answer, packet.sender().port(), packet.sender().host()).onFailure(lost -> {});
         }
     }
 

@@ -80,6 +80,7 @@ public final class AgentRun {
                         SystemResolver.options().setQueryTimeout(1000).setCacheMaxTimeToLive(30));
         vertx = VertxInternals.create(
                 EagerMetricsFactory.enableMetrics(options), new EagerMetricsFactory(registry), GrowingPool::new);
+        SystemResolver.addFallback(vertx);
     }
 
     /** Only the executable does this; a host application instruments its own JVM. */

@@ -11,9 +11,11 @@ public final class CommandVertx {
 
     /** Blocked threads are not reported: on a busy host, class loading alone would fill the terminal with warnings and stack traces. */
     public static Vertx create() {
-        return Vertx.vertx(new VertxOptions()
+        Vertx vertx = Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(SystemResolver.options())
                 .setBlockedThreadCheckInterval(1)
                 .setBlockedThreadCheckIntervalUnit(TimeUnit.DAYS));
+        SystemResolver.addFallback(vertx);
+        return vertx;
     }
 }

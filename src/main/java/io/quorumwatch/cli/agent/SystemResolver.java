@@ -1,10 +1,14 @@
 package io.quorumwatch.cli.agent;
 
+import io.quorumwatch.internal.VertxInternals;
+import io.quorumwatch.time.SystemClock;
+import io.vertx.core.Vertx;
 import io.vertx.core.dns.AddressResolverOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.Security;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -20,7 +24,17 @@ final class SystemResolver {
         AddressResolverOptions options =
                 new AddressResolverOptions().setHostsRefreshPeriod(10).setHostsRefreshPeriodUnit(TimeUnit.SECONDS);
         searchDomains(RESOLV_CONF).forEach(options::addSearchDomain);
-        return options;
+        // With Docker's ndots:0, Netty would try no search domain.
+        return options.setNdots(Math.max(1, options.getNdots()));
+    }
+
+    /** Lets a new instance also resolve what only the system can. */
+    static void addFallback(Vertx vertx) {
+        // The JVM would keep an address for 30 s after its member has moved.
+        Security.setProperty("networkaddress.cache.ttl", "1");
+        LookupFallback fallback =
+                new LookupFallback(searchDomains(RESOLV_CONF), new SystemLookup(), new SystemClock()::nanos);
+        VertxInternals.decorateLookups(vertx, fallback::around);
     }
 
     /** Returns the domains of the file's last {@code search} or {@code domain} line, and none if the file cannot be read. */
