@@ -24,7 +24,7 @@ public record HealthPolicy(Catalogue catalogue, boolean notReadyOnPage) {
             Condition.WATCHER_BLIND.key());
 
     /** These put data at risk even in a profile that counts them as downtime. */
-    private static final Set<String> DIVERGENCE = Set.of(
+    static final Set<String> DIVERGENCE = Set.of(
             Condition.LEADER_MULTIPLE.key(),
             Condition.HISTORY_REWRITTEN.key(),
             Condition.HISTORY_DIVERGING.key(),

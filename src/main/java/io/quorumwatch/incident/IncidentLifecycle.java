@@ -71,6 +71,7 @@ public final class IncidentLifecycle {
     private final IncidentConditions conditions;
     private final StandingChores chores = new StandingChores();
     private final OutageTracker outage = new OutageTracker();
+    private final AbsenceWait absence = new AbsenceWait();
     private final AgentDelay delay = new AgentDelay();
     private IncidentAdvisor advisor;
     private IncidentTimer timer = new IncidentTimer();
@@ -226,6 +227,7 @@ public final class IncidentLifecycle {
                 && now.isBefore(evaluatedAt.plus(isUnchanged(now) ? UNCHANGED_REFRESH : REFRESH));
         return !readiness.ready()
                 || withheld
+                || absence.isDue()
                 || outage.isDue(file.state(), now)
                 || (open != null
                         && (evidenceChanged
@@ -275,6 +277,8 @@ public final class IncidentLifecycle {
                 .filter(verdict -> verdict.severity() != Severity.INFO && !delay.explains(verdict))
                 .filter(verdict -> !chores.postpones(verdict, now))
                 .toList();
+        firing = absence.apply(file, firing, verdict -> isReported(verdict, Severity.WARNING), readiness, now);
+        firing = outage.delayPages(file.state(), readiness, firing, verdict -> isReported(verdict, Severity.PAGE), now);
         if (delay.explainsReadiness()) {
             outage.postpone();
         }
@@ -362,6 +366,14 @@ public final class IncidentLifecycle {
         boolean changed = before != null && (differs(before, current) || advice.changed());
         open = summarized(changed ? current.in(IncidentState.CHANGED) : current);
         return before == null || changed ? open : null;
+    }
+
+    private boolean isReported(Verdict verdict, Severity atLeast) {
+        return open != null
+                && open.conditions().stream()
+                        .anyMatch(each -> each.firing()
+                                && each.topic().equals(verdict.topic())
+                                && each.severity().compareTo(atLeast) >= 0);
     }
 
     private boolean expectsConditions(Incident incident, Instant now) {

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.ServiceTimeline;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 final class OutageTracker {
 
     private static final Condition CONDITION = Condition.CLUSTER_NOT_READY;
+
+    private final OutageWait wait = new OutageWait();
 
     /** The present or latest outage. It outlives its incident. */
     private @Nullable Outage outage;
@@ -54,6 +58,7 @@ final class OutageTracker {
     void restore(Verdict verdict, Instant seenUntil, Instant now) {
         firing = verdict.firing() ? verdict.severity() : null;
         interruption = new Interruption(now.minus(Duration.between(verdict.since(), seenUntil)), true);
+        wait.restore(verdict.since(), seenUntil, now);
     }
 
     /** Continues the outage of an incident that another evaluation had. */
@@ -71,6 +76,7 @@ final class OutageTracker {
     /** Excludes a pause of the agent, or a jump of its clock, from the pending period. */
     void skip(Duration gap) {
         watchedSince = watchedSince == null ? null : watchedSince.plus(gap);
+        wait.skip(gap);
         if (interruption != null) {
             interruption.skip(gap);
         }
@@ -82,6 +88,41 @@ final class OutageTracker {
             watchedSince = null;
             interruption = null;
         }
+    }
+
+    /**
+     * Returns the firing verdicts as they count under an {@link OutageWait}. Call it before each evaluation.
+     *
+     * @param paging whether a verdict has paged already
+     */
+    List<Verdict> delayPages(
+            ClusterState state, Readiness readiness, List<Verdict> verdicts, Predicate<Verdict> paging, Instant now) {
+        WatchPlan plan = state.plan();
+        if (LongerWaits.forOutage(plan).isZero() && !wait.isDue()) {
+            return verdicts;
+        }
+        wait.observe(state, OutageSigns.of(state, readiness, verdicts, now), isWarmedUp(plan, now), now);
+        return wait.apply(plan, verdicts, paging.or(any -> isOpenAndUnplanned()), now);
+    }
+
+    private boolean isOpenAndUnplanned() {
+        return outage != null && outage.open() && !planned;
+    }
+
+    private boolean isWarmedUp(WatchPlan plan, Instant now) {
+        return watchedSince != null && !now.isBefore(watchedSince.plus(Interruption.warmUp(plan)));
+    }
+
+    /** The condition's timing, with the default page period once a longer one is used up. Null if the condition is off. */
+    private @Nullable Timing timing(WatchPlan plan, List<Verdict> others) {
+        Timing timing = plan.timing(CONDITION);
+        return timing == null || LongerWaits.forOutage(plan).isZero() || wait.lasts(plan, others)
+                ? timing
+                : new Timing(
+                        timing.warningAfter(),
+                        LongerWaits.DEFAULT_OUTAGE_PERIOD,
+                        timing.loudest(),
+                        timing.clearAfter());
     }
 
     /**
@@ -99,19 +140,22 @@ final class OutageTracker {
             boolean expected,
             Instant now) {
         WatchPlan plan = state.plan();
-        Timing timing = plan.timing(CONDITION);
+        Timing timing = timing(plan, others);
         if (timing == null) {
             end(now);
             return;
         }
         watchedSince = Instants.earlier(Objects.requireNonNullElse(watchedSince, now), now);
         accountedUntil = expected ? now : Instants.earlier(accountedUntil, now);
+        if (expected) {
+            wait.excuse();
+        }
         OutageSigns signs =
                 earlyPage && isFailing(state, now) ? OutageSigns.PAGING : OutageSigns.of(state, readiness, others, now);
         if (signs.present()) {
             interruption = Objects.requireNonNullElseGet(interruption, () -> new Interruption(now, false));
             interruption.observe(signs.proven(), now);
-            if (signs.proven() || signs.paged() || !now.isBefore(watchedSince.plus(Interruption.warmUp(plan)))) {
+            if (signs.proven() || signs.paged() || isWarmedUp(plan, now)) {
                 restartStablePeriod();
                 pageIfDue(interruption, signs, state, others, now);
             }
@@ -139,7 +183,7 @@ final class OutageTracker {
     private void pageIfDue(
             Interruption current, OutageSigns signs, ClusterState state, List<Verdict> others, Instant now) {
         WatchPlan plan = state.plan();
-        Timing timing = Objects.requireNonNull(plan.timing(CONDITION));
+        Timing timing = Objects.requireNonNull(timing(plan, others));
         Duration pageAfter = timing.pageAfter();
         if (firing == null && current.hasLasted(timing.warningAfter(), now)) {
             firing = Severity.WARNING;
@@ -230,7 +274,7 @@ final class OutageTracker {
 
     /** Whether time alone can change the result, even if the cluster is ready. */
     boolean isDue(ClusterState state, Instant now) {
-        return firing != null || DowntimeBudget.isBeingSpent(state, now);
+        return firing != null || wait.isDue() || DowntimeBudget.isBeingSpent(state, now);
     }
 
     /** The present outage, or the latest if it ended after the given time. */

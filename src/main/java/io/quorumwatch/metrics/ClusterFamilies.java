@@ -104,7 +104,8 @@ final class ClusterFamilies {
 
     private static void conditionFiring(FamilySamples samples, ClusterMeters cluster, Instant now) {
         cluster.transitions().keySet().forEach(key -> {
-            Optional<Severity> firing = cluster.severity(key, now, Verdict::firing);
+            Optional<Severity> firing =
+                    cluster.severity(key, now, Verdict::firing).flatMap(severity -> cluster.afterWaits(key, severity));
             firing.or(() -> cluster.severity(key, now, verdict -> verdict.state() != VerdictState.UNKNOWN))
                     .ifPresent(
                             severity -> samples.add(firing.isPresent() ? 1 : 0, cluster.name(), key, severity.word()));

@@ -2,6 +2,7 @@ package io.quorumwatch.metrics;
 
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
@@ -11,6 +12,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -22,6 +24,7 @@ import io.quorumwatch.state.VerdictTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The counters of one cluster, and the views of its state and verdict table that the metric families read. */
@@ -229,6 +233,25 @@ final class ClusterMeters {
             }
         }
         return Optional.ofNullable(highest);
+    }
+
+    /** A firing condition that {@linkplain LongerWaits may wait} counts only as far as the incident has it, so that alerting rules wait too. */
+    Optional<Severity> afterWaits(String condition, Severity severity) {
+        if (state == null || !followsIncidents) {
+            return Optional.of(severity);
+        }
+        Optional<Severity> reported = Stream.ofNullable(open)
+                .flatMap(incident -> incident.conditions().stream())
+                .filter(each -> each.firing() && each.condition().equals(condition))
+                .map(IncidentCondition::severity)
+                .max(Comparator.naturalOrder());
+        if (severity.pages()) {
+            boolean waits = LongerWaits.pageMayWait(state.plan(), condition)
+                    && reported.filter(Severity::pages).isEmpty();
+            return Optional.of(waits ? Severity.WARNING : severity);
+        }
+        boolean waits = LongerWaits.warningMayWait(state.plan(), condition) && reported.isEmpty();
+        return waits ? Optional.empty() : Optional.of(severity);
     }
 
     private boolean isCurrent(VerdictEntry entry, Instant now) {

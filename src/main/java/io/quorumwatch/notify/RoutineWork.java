@@ -6,6 +6,8 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.Serving;
 import java.util.HashSet;
@@ -72,7 +74,9 @@ final class RoutineWork {
             }
         });
         incident.conditions().stream()
-                .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key()) && each.subject() != null)
+                .filter(each -> each.subject() != null)
+                .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key())
+                        || (hidesAbsences() && countsPatching(each)))
                 .forEach(each -> affected.add(each.subject()));
         content.facts().stream()
                 .filter(fact -> fact.kind() == IncidentFact.Kind.RESTARTED)
@@ -170,8 +174,14 @@ final class RoutineWork {
         String member = condition.subject();
         return condition.condition().equals(Condition.CRASH_LOOP.key())
                 && member != null
-                && notable.patched().contains(member)
+                && (notable.patched().contains(member) || hidesAbsences())
                 && facts(IncidentFact.Kind.RESTARTED, member) <= 2;
+    }
+
+    /** With a period for {@code member-down}, shorter absences appear in no incident. */
+    private boolean hidesAbsences() {
+        WatchPlan plan = lookup.plan();
+        return plan != null && !LongerWaits.forAbsence(plan).isZero();
     }
 
     private static boolean needsPerson(Situation situation, IncidentCondition condition) {

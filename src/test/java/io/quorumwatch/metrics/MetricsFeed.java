@@ -16,6 +16,8 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
@@ -97,6 +99,19 @@ final class MetricsFeed {
             snapshots.watch(plans, now);
         }
         return snapshots.cluster(name);
+    }
+
+    /** Gives the cluster these thresholds. Call it first. */
+    void configure(Map<String, ThresholdOverride> thresholds) {
+        ClusterConfig cluster = initial("acme").plan().cluster();
+        snapshots.watch(List.of(WatchPlan.of(cluster, Set.of("committee"), thresholds)), now);
+        ledger.followsIncidents("acme");
+    }
+
+    void fires(String condition, Severity severity) {
+        Verdict verdict = verdict("acme", condition, null, VerdictState.OK, VerdictState.FIRING, now, Map.of());
+        var unused =
+                snapshots.accept(VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, verdict.withSeverity(severity)), now);
     }
 
     void expect(String... members) {
