@@ -78,7 +78,8 @@ public final class Addresses {
     }
 
     /**
-     * Internal, local: a {@code request} probes and then scrapes every member of the cluster. Request and reply have no body.
+     * Internal, local: a {@code request} probes and then scrapes every member of the cluster. Request and reply have no body. A
+     * {@code send} does the same as ordinary work, which yields to the protections against overload.
      *
      * <p><b>Answered by</b> the cluster's scraper, after it has published, for every member, a reading whose probe and scrape both
      * started after the request. It is an extra reading unless a tick came first. Members whose scrapes time out are skipped.

@@ -116,7 +116,9 @@ final class ClusterScraper extends VerticleBase {
     }
 
     private void refresh(Message<Object> request) {
-        Future.join(members.stream().map(MemberLoop::refresh).toList()).onComplete(done -> request.reply(null));
+        boolean urgent = request.replyAddress() != null;
+        Future.join(members.stream().map(member -> member.refresh(urgent)).toList())
+                .onComplete(done -> request.reply(null));
     }
 
     /**

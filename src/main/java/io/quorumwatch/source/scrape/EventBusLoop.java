@@ -43,7 +43,7 @@ final class EventBusLoop implements MemberLoop {
 
     /** A failing member is skipped, because extra scrapes would crowd out those that count as failures. */
     @Override
-    public Future<Void> refresh() {
+    public Future<Void> refresh(boolean urgent) {
         return !responds()
                 ? Future.succeededFuture()
                 : running.compose(ended -> {

@@ -14,8 +14,12 @@ interface MemberLoop {
     /** Another member may have died, so a scrape outside the schedule is welcome. */
     void scrapeExtra();
 
-    /** Completes when the member's reading is as fresh as it can be made. */
-    Future<Void> refresh();
+    /**
+     * Completes when the member's reading is as fresh as it can be made.
+     *
+     * @param urgent whether a caller waits, so that the protections against overload must not delay it
+     */
+    Future<Void> refresh(boolean urgent);
 
     /** Whether this loop can continue for the member after a reload. */
     boolean scrapes(MemberConfig member);

@@ -79,10 +79,10 @@ final class MemberProber {
     }
 
     /** Like {@link #probeSoon}, and also checks the peer certificates. */
-    Future<Void> refresh() {
+    Future<Void> refresh(boolean urgent) {
         first = false;
         peers.expedite(clock.wall());
-        return runner.runUrgently();
+        return urgent ? runner.runUrgently() : runner.runSoon();
     }
 
     /** Suspends periodic probes while scrapes fail: each of those already opens a new connection. */

@@ -216,10 +216,12 @@ final class ScrapeLoop implements MemberLoop {
 
     /** Probes and then scrapes. A member that times out is skipped, because extra scrapes would crowd out those that count as failures. */
     @Override
-    public Future<Void> refresh() {
+    public Future<Void> refresh(boolean urgent) {
         fetcher.refresh();
-        endTurn();
-        return timesOut() ? Future.succeededFuture() : prober.refresh().compose(probed -> request());
+        if (urgent) {
+            endTurn();
+        }
+        return timesOut() ? Future.succeededFuture() : prober.refresh(urgent).compose(probed -> request());
     }
 
     /** A pod's state may differ, so that an outage of the API server disturbs no connection or check. */
