@@ -25,6 +25,7 @@ record CollectorRegistration(PrometheusMeterRegistry registry, MultiCollector co
             Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
     static CollectorRegistration register(PrometheusMeterRegistry preferred, MultiCollector collector) {
+        InfoGauges.warnIfRejected();
         PrometheusMeterRegistry registry = preferred;
         if (!IN_USE.add(preferred.getPrometheusRegistry())) {
             LOGGER.atWarn()

@@ -128,7 +128,7 @@ public final class MetricsLedger {
     synchronized MetricSnapshots collect(Instant now, Predicate<String> names) {
         Map<MetricNames, FamilySamples> families = new EnumMap<>(MetricNames.class);
         for (MetricNames family : MetricNames.values()) {
-            if (names.test(family.baseName())) {
+            if (names.test(family.baseName()) && !InfoGauges.isRejected(family)) {
                 families.put(family, kept.computeIfAbsent(family, FamilySamples::new));
             }
         }
