@@ -7,6 +7,7 @@ import io.quorumwatch.cli.agent.ListenOption;
 import io.quorumwatch.cli.agent.LogOptions;
 import io.quorumwatch.cli.agent.NativeCrypto;
 import io.quorumwatch.cli.agent.ReloadSignal;
+import io.quorumwatch.cli.agent.SystemdReadiness;
 import io.quorumwatch.cli.check.ConfigWarning;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ConfigFileOption;
@@ -79,6 +80,7 @@ final class RunCommand implements Callable<Integer> {
         run.stopOnSignal(() -> {}, log::stop);
         Agent agent = run.start(config, profiles, List.of());
         signal.ready(() -> reload(agent, path, vocabulary));
+        SystemdReadiness.report();
         run.awaitStop(POLL_INTERVAL, () -> {
             if (reloadOnChange && watcher.poll()) {
                 signal.request();
