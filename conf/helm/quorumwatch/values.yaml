@@ -136,6 +136,18 @@ prometheusRule:
   # Built-in profiles that only other releases watch, because the rules cover every agent that Prometheus scrapes.
   extraProfiles: []
 
+# A ConfigMap with the dashboard, for Grafana's sidecar. It covers every agent, so enable it in only one release.
+dashboard:
+  enabled: false
+  # Default: the release's namespace.
+  namespace: ""
+  # What the sidecar selects. Default: grafana_dashboard: "1".
+  labels: {}
+  # For example, the sidecar's folder annotation.
+  annotations: {}
+  # Output of "quorumwatch generate dashboards --config FILE", with --set-file. Default: the dashboard for all built-in profiles.
+  json: ""
+
 # The heap grows to 60% of the memory limit. There is no CPU limit, because throttling delays scrapes.
 resources:
   requests: {cpu: 100m, memory: 384Mi}

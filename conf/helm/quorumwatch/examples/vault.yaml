@@ -7,7 +7,10 @@ secrets: [vault-ca]
 config:
   # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
   notify:
-    alertmanagers: [{url: "http://alertmanager-operated:9093", absence-grace: 3m}]
+    # One URL for each replica: POD.alertmanager-operated.
+    alertmanagers:
+      - {url: "http://alertmanager-main-0.alertmanager-operated:9093", absence-grace: 3m}
+      - {url: "http://alertmanager-main-1.alertmanager-operated:9093", absence-grace: 3m}
   clusters:
     - name: secrets
       profile: vault

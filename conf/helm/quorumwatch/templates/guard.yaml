@@ -74,10 +74,12 @@ apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
   {{- include "quorumwatch.sharedMetadata" . | nindent 2 }}
-  {{- if $guard.certManager.enabled }}
   annotations:
+    # AKS would add to each namespaceSelector, and Helm 4 then refuses to upgrade. The selectors already name their namespaces.
+    admissions.enforcer/disabled: "true"
+    {{- if $guard.certManager.enabled }}
     cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ $name }}
-  {{- end }}
+    {{- end }}
 webhooks:
   {{- range $index, $pods := $guarded }}
   - name: delete-{{ $index }}.guard.quorumwatch.io

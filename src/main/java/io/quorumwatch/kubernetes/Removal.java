@@ -35,6 +35,10 @@ record Removal(String namespace, String name, String user, boolean dryRun, JsonN
         return user.startsWith("system:serviceaccount:") && !isByKubernetes();
     }
 
+    boolean isByScheduler() {
+        return user.equals("system:kube-scheduler");
+    }
+
     boolean isByStatefulSet() {
         return user.equals(CONTROLLERS + "statefulset-controller");
     }

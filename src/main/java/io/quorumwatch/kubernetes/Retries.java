@@ -24,9 +24,15 @@ final class Retries {
         return share.compareTo(MAX_WAIT) < 0 ? share : MAX_WAIT;
     }
 
-    /** A caller that evicts must expect a budget's refusal, and retries by itself. */
+    /**
+     * A caller that evicts must expect a budget's refusal, and retries by itself. So does the scheduler, which before Kubernetes 1.33 places
+     * no pod while a preemption waits.
+     */
     static boolean waits(Removal removal, Decision decision) {
-        return decision.kind() == Kind.DEFERRED && !removal.isEviction() && !removal.dryRun();
+        return decision.kind() == Kind.DEFERRED
+                && !removal.isEviction()
+                && !removal.dryRun()
+                && !removal.isByScheduler();
     }
 
     /** A built-in controller that sleeps in its client cannot create the very pod that the refusal waits for. */

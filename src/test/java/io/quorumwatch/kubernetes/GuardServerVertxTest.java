@@ -206,6 +206,18 @@ class GuardServerVertxTest {
     }
 
     @Test
+    void theSchedulerIsRefusedWithoutAWait() throws Exception {
+        load("enforce");
+        assertThat(delete(0)).contains("\"allowed\":true");
+        int earlier = cluster.reviews.get();
+
+        String refusal = post(path + "?timeout=30s", deletion(1) + ", userInfo: {username: 'system:kube-scheduler'}");
+
+        assertThat(refusal).contains("\"code\":429").doesNotContain("retryAfter");
+        assertThat(cluster.reviews).hasValue(earlier + 1);
+    }
+
+    @Test
     void aReviewThatTimesOutIsRefused() throws Exception {
         load("enforce");
         apiHangs = true;

@@ -76,6 +76,28 @@ class HelmChartIT {
     }
 
     @Test
+    void theDashboardIsAConfigMapForGrafanasSidecar() throws Exception {
+        JsonNode map = KubeTools.find(
+                tools.template("single", "--set=dashboard.enabled=true", "--show-only=templates/dashboard.yaml"),
+                "ConfigMap");
+
+        assertThat(map.at("/metadata/labels/grafana_dashboard").textValue()).isEqualTo("1");
+        assertThat(Path.of(KubeTools.CHART, "files/dashboard.json"))
+                .hasContent(map.at("/data/quorumwatch.json").asText());
+        assertThat(tools.template("single")).doesNotContain("grafana_dashboard");
+    }
+
+    @Test
+    void theWebhookOptsOutOfTheAdmissionsEnforcerOfAks() throws Exception {
+        String manifests = tools.template(
+                "single", "--values=" + Path.of(KubeTools.CHART, "examples/etcd-statefulset.yaml"), RECOMMENDED);
+        JsonNode annotations =
+                KubeTools.find(manifests, "ValidatingWebhookConfiguration").at("/metadata/annotations");
+
+        assertThat(annotations.path("admissions.enforcer/disabled").textValue()).isEqualTo("true");
+    }
+
+    @Test
     void theHealthPortTakesTheProbesDespiteAPasswordAndIsInNoService() throws Exception {
         String manifests = tools.template("fleet", "--set=healthPort.enabled=true");
         JsonNode container = container(manifests);

@@ -7,7 +7,10 @@ import io.quorumwatch.Agents;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.generate.AlertRules;
+import io.quorumwatch.generate.Dashboard;
 import io.quorumwatch.generate.Scope;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +36,16 @@ class ShippedFilesTest {
                 RULES.resolveSibling("conditions.yaml"),
                 "# Generated: the conditions of each built-in profile, by which the chart selects its rules.\n"
                         + new Yaml().dump(Scope.builtIn().conditionsByName()));
+    }
+
+    @Test
+    void theChartContainsTheGeneratedDashboard() throws IOException {
+        String compact = new JsonObject(Dashboard.json(Scope.builtIn())).encode();
+
+        assertCurrent(RULES.resolveSibling("dashboard.json"), compact + "\n");
+        assertThat(Json.encode(compact).length())
+                .as("kubectl apply copies it into an annotation of at most 256 KiB")
+                .isLessThan(250_000);
     }
 
     private static void assertCurrent(Path file, String content) throws IOException {

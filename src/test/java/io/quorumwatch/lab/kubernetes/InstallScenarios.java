@@ -106,12 +106,15 @@ final class InstallScenarios {
         try (Undo cleanup = () -> run(
                 "helm uninstall quorumwatch -n monitoring --ignore-not-found; kubectl delete namespace monitoring --wait=false")) {
             long began = Time.now();
+            type(blocks.get(1), () -> {});
+            require(site.node.pods("monitoring").size() == 1, "the recipe does not begin with one agent");
+            type(blocks.get(2), () -> {});
             type(
-                    blocks.get(1),
+                    blocks.get(3),
                     () -> require(
                             site.dryRun("etcd-0").contains("(server dry run)"), "the installation blocked a deletion"));
             long seconds = (Time.now() - began) / 1000;
-            type(blocks.get(2), () -> {});
+            type(blocks.get(4), () -> {});
             await(
                     "all agents enforce",
                     () -> output("kubectl logs -n monitoring -l app.kubernetes.io/name=quorumwatch --tail -1")
