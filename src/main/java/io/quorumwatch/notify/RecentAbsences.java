@@ -25,9 +25,10 @@ final class RecentAbsences {
      * @param repeaters those that had returned from another absence less than {@link #MEMORY} before, except for the patched ones
      * @param overdue those that have outlasted a maintenance window or a reservation
      * @param patched those with exactly two absences and no other member's between them, as for a package restart and a reboot
+     * @param unresponsive those that have not responded at some time in this incident, even if {@code member-down} never fired
      */
-    record Notable(Set<String> repeaters, Set<String> overdue, Set<String> patched) {
-        static final Notable NONE = new Notable(Set.of(), Set.of(), Set.of());
+    record Notable(Set<String> repeaters, Set<String> overdue, Set<String> patched, Set<String> unresponsive) {
+        static final Notable NONE = new Notable(Set.of(), Set.of(), Set.of(), Set.of());
     }
 
     private static final class Cluster {
@@ -37,6 +38,7 @@ final class RecentAbsences {
         final Set<String> repeaters = new HashSet<>();
         final Map<String, Instant> returnedAt = new HashMap<>();
         final Set<String> patched = new HashSet<>();
+        final Set<String> unresponsive = new HashSet<>();
 
         /** The member that left last, if that was its first absence. */
         @Nullable
@@ -69,6 +71,17 @@ final class RecentAbsences {
         cluster.overdue.retainAll(firing);
         cluster.down = down;
         cluster.planned = down(incident, each -> each.firing() && !each.unplanned() && !each.recovering());
+        cluster.unresponsive.addAll(unresponsive(incident));
+        cluster.unresponsive.removeIf(member ->
+                incident.resolved() || incident.conditions().stream().noneMatch(each -> member.equals(each.subject())));
+    }
+
+    /** The members that do not respond now. */
+    static Set<String> unresponsive(Incident incident) {
+        return incident.facts().stream()
+                .filter(fact -> fact.kind().isAbsence())
+                .flatMap(fact -> fact.members().stream())
+                .collect(Collectors.toSet());
     }
 
     private static Set<String> down(Incident incident, Predicate<IncidentCondition> filter) {
@@ -83,7 +96,10 @@ final class RecentAbsences {
             cluster.returnedAt.values().removeIf(at -> at.isBefore(now.minus(MEMORY)) || at.isAfter(now));
             cluster.patched.removeIf(
                     member -> !cluster.returnedAt.containsKey(member) && !cluster.down.contains(member));
-            return cluster.down.isEmpty() && cluster.planned.isEmpty() && cluster.returnedAt.isEmpty();
+            return cluster.down.isEmpty()
+                    && cluster.planned.isEmpty()
+                    && cluster.returnedAt.isEmpty()
+                    && cluster.unresponsive.isEmpty();
         });
     }
 
@@ -91,6 +107,10 @@ final class RecentAbsences {
         Cluster known = clusters.get(cluster);
         return known == null
                 ? Notable.NONE
-                : new Notable(Set.copyOf(known.repeaters), Set.copyOf(known.overdue), Set.copyOf(known.patched));
+                : new Notable(
+                        Set.copyOf(known.repeaters),
+                        Set.copyOf(known.overdue),
+                        Set.copyOf(known.patched),
+                        Set.copyOf(known.unresponsive));
     }
 }

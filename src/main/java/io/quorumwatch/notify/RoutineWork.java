@@ -61,11 +61,15 @@ final class RoutineWork {
         notable = context.absences();
         lookup = context.conditions();
         severalDown = incident.conditions().stream()
-                        .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key())
-                                && each.firing()
-                                && !each.recovering())
-                        .count()
-                > 1;
+                                .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key())
+                                        && each.firing()
+                                        && !each.recovering())
+                                .count()
+                        > 1
+                || (hidesAbsences() && RecentAbsences.unresponsive(incident).size() > 1);
+        if (hidesAbsences()) {
+            affected.addAll(notable.unresponsive());
+        }
         Impact impact = content.impact();
         Map<String, String> failing = impact == null ? Map.of() : impact.members();
         failing.forEach((member, reason) -> {
