@@ -119,6 +119,9 @@ final class IncidentJson {
                 .put("next", cause.next())
                 .mergeIn(recovery(incident, plan))
                 .mergeIn(acknowledgement(incident, activity));
+        new IncidentSummary(incident, plan)
+                .downSince()
+                .ifPresent(since -> json.put("down_since", JsonForm.time(since)));
         return plan == null ? json : json.put("summary", summary(cause, plan));
     }
 

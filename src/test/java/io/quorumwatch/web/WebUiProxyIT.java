@@ -76,6 +76,41 @@ class WebUiProxyIT {
     }
 
     @Test
+    void theDetailsAgreeWithTheHeadline() {
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode cluster = ((ObjectNode) json.at("/clusters/0")).put("quorum_lost", true);
+            json.withArrayProperty("clusters")
+                    .add(cluster.deepCopy().put("name", "other").putNull("incident"));
+            if (cluster.get("incident") instanceof ObjectNode incident) {
+                incident.put("opened_at", Instant.now().minusSeconds(9 * 3600).toString())
+                        .put("down_since", Instant.now().minusSeconds(9000).toString());
+            }
+        });
+        proxy.edit("/api/v1/history", json -> {
+            ObjectNode cluster = (ObjectNode) json.at("/clusters/0");
+            cluster.put(
+                    "intervals", "u".repeat(cluster.get("intervals").asText().length() - 1) + "n");
+        });
+        browser.open(proxy.page(""));
+        browser.awaitText(".clusters", "down for 2 h");
+        browser.awaitCount(".clusters .strip .bad[d$='h1']", 1);
+
+        browser.click(".identity a[href$=acme]");
+        browser.awaitText(".headline", "Timeline");
+        assertThat(browser.texts(".heading p")).containsExactly("etcd");
+    }
+
+    @Test
+    void aRedirectToALoginSuggestsAReload() {
+        browser.open(proxy.page(""));
+        browser.awaitText(".heading", "acme");
+
+        proxy.logOut();
+
+        browser.awaitText("body", "reload the page and log in");
+    }
+
+    @Test
     void sortsAndFilters300ClustersWithoutARequestForEach() throws IOException {
         proxy.edit("/api/v1/clusters", json -> {
             ObjectNode template =

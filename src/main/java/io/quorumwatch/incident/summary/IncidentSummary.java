@@ -16,6 +16,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.internal.ErrorBarrier;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -190,6 +191,14 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     Service service() {
         Impact impact = incident.impact();
         return impact == null ? Service.SERVING : impact.service();
+    }
+
+    /** When the outage that the title states began; empty if it states none. */
+    public Optional<Instant> downSince() {
+        return facts().facts(Set.of(Kind.OUTAGE))
+                .filter(fact -> service() == Service.NOT_SERVING)
+                .flatMap(fact -> Stream.ofNullable(fact.since()))
+                .findFirst();
     }
 
     Durations durations() {

@@ -18,9 +18,14 @@ export async function request(path, method = 'GET', { token, body: json } = {}) 
   const url = new URL(path, location.origin + location.pathname);
   // The browser needs the Authorization header for the login.
   const headers = { ...(token && { 'X-Quorumwatch-Token': token }), ...(json && { 'Content-Type': 'application/json' }) };
-  const response = await fetch(url, { method, headers, body: JSON.stringify(json), signal: AbortSignal.timeout(TIMEOUT_MS) }).catch((failure) => {
+  const signal = AbortSignal.timeout(TIMEOUT_MS);
+  // Following a redirect to another origin would look like a failed connection.
+  const response = await fetch(url, { method, headers, body: JSON.stringify(json), signal, redirect: 'manual' }).catch((failure) => {
     throw new Error(failure.name === 'TimeoutError' ? `no response within ${TIMEOUT_MS / 1000} s` : 'connection failed');
   });
+  if (response.type === 'opaqueredirect') {
+    throw new Error('a proxy redirected the request; reload the page and log in');
+  }
   const body = await response.json().catch(() => null);
   if (body?.error && body.remedy) {
     throw new ApiError(response.status, method === 'GET' ? body.error : `${body.error}; ${body.remedy}`);

@@ -75,7 +75,9 @@ export async function clusterPage({ overview, maintenance }, name) {
   ]);
   const day = history.clusters.find((each) => each.name === name);
   const resolved = incidents.filter((each) => each.watched === name && each.resolved_at);
-  const facts = [summary.profile, ...labelsOf(summary), quorumText(summary), summary.agents.length && `Watched by ${names(summary.agents)}`];
+  // An incident's message states the quorum itself, whereas its conditions stay for a recovery period.
+  const quorum = incident && !summary.stale ? '' : quorumText(summary);
+  const facts = [summary.profile, ...labelsOf(summary), quorum, summary.agents.length && `Watched by ${names(summary.agents)}`];
   const scopes = [
     { text: `All of ${name}`, cluster: name, members: [] },
     ...(cluster?.members ?? []).map((member) => ({ text: member.name, cluster: name, members: [member.name] })),

@@ -39,6 +39,6 @@ export function incidentTable(title, incidents, now, clusters = []) {
   });
   return html`<section class="card incidents">
     <h2>${title}</h2>
-    ${rows.length ? table(['Incident', 'Cluster', 'Severity', 'Opened', 'Duration'], rows) : html`<p>None.</p>`}
+    ${rows.length ? table(['Incident', 'Cluster', 'Severity', 'Opened', 'Open for'], rows) : html`<p>None.</p>`}
   </section>`;
 }

@@ -131,7 +131,7 @@ function row(cluster, series, own, now) {
     <div class="gist">
       ${incident
         ? html`${isPaging(incident, cluster) ? severityBadge(incident.severity) : nothing} <a href=${incidentUrl(incident.id)}>${incident.title}</a>
-            <small>${duration(now - Date.parse(incident.opened_at))}</small>`
+            <small>${incident.down_since ? 'down' : 'open'} for ${duration(now - Date.parse(incident.down_since ?? incident.opened_at))}</small>`
         : html`<small>${quorumText(cluster)}</small>`}
       ${acknowledgedBadge(incident?.acknowledgement)}
       ${inMaintenance(cluster) ? badge('info', 'Maintenance') : nothing}

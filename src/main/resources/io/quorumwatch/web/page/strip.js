@@ -43,14 +43,14 @@ function bars(code, title, start = 0, length = 1) {
   return svg`<path class=${kind} d="M${start} ${HEIGHT - height / 2}h${length}" stroke-width=${height}><title>${title}</title></path>`;
 }
 
-/** An interval of a short series takes several bars. @param {Series} series @param {Legend} legend @param {string} description */
+/** One bar for each interval. A short series leaves room on the left. @param {Series} series @param {Legend} legend @param {string} description */
 export function strip({ codes, from, stepMs }, legend, description) {
-  const width = Math.ceil(MIN_BARS / codes.length);
+  const offset = Math.max(0, MIN_BARS - codes.length);
   /** @param {number} index */
   const at = (index) => dateTime(from + index * stepMs).slice(0, 16);
-  return html`<svg class="strip" viewBox="0 0 ${codes.length * width} ${HEIGHT}" preserveAspectRatio="none" role="img" aria-label=${description}>
+  return html`<svg class="strip" viewBox="0 0 ${offset + codes.length} ${HEIGHT}" preserveAspectRatio="none" role="img" aria-label=${description}>
     ${[...codes.matchAll(/(.)\1*/g)].map(({ 0: { length }, 1: code, index }) =>
-      bars(code, `${at(index)} to ${at(index + length)} ${zoneName(from)}: ${legend[code]}`, index * width, length * width),
+      bars(code, `${at(index)} to ${at(index + length)} ${zoneName(from)}: ${legend[code]}`, offset + index, length),
     )}
   </svg>`;
 }

@@ -30,7 +30,7 @@ export interface ClusterBase {
   failure_tolerance: number | null;
   agents: string[];
   maintenance: MaintenanceWindow[];
-  incident: { id: string; severity: string; opened_at: string; title: string; cause: string; recovering?: boolean; acknowledgement?: Acknowledgement } | null;
+  incident: { id: string; severity: string; opened_at: string; down_since?: string; title: string; cause: string; recovering?: boolean; acknowledgement?: Acknowledgement } | null;
 }
 
 export interface ClusterSummary extends ClusterBase {

@@ -24,6 +24,7 @@ public final class PrefixProxy implements AutoCloseable {
     private final Map<String, Consumer<ObjectNode>> edits = new ConcurrentHashMap<>();
     private final Set<String> requested = ConcurrentHashMap.newKeySet();
     private volatile boolean failing;
+    private volatile boolean loggedOut;
 
     public PrefixProxy(HttpProbe agent) throws IOException {
         this.agent = agent;
@@ -46,6 +47,11 @@ public final class PrefixProxy implements AutoCloseable {
         this.failing = failing;
     }
 
+    /** From now on, the proxy redirects every request to its login. */
+    public void logOut() {
+        loggedOut = true;
+    }
+
     /** The paths requested so far, without the prefix. */
     public Set<String> requested() {
         return Set.copyOf(requested);
@@ -55,6 +61,11 @@ public final class PrefixProxy implements AutoCloseable {
         try (exchange) {
             String path = exchange.getRequestURI().toString().substring(PREFIX.length());
             requested.add(path);
+            if (loggedOut) {
+                exchange.getResponseHeaders().add("Location", "/login");
+                exchange.sendResponseHeaders(302, -1);
+                return;
+            }
             if (failing) {
                 exchange.sendResponseHeaders(502, -1);
                 return;
