@@ -42,6 +42,8 @@ class VaultVariantsTest {
         boolean autopilot = true;
         boolean redacted;
         String licence = "";
+        String clusterId = "";
+        final Set<Integer> wiped = new HashSet<>();
 
         Cluster(int size, int voters, boolean declared) {
             this.size = size;
@@ -68,10 +70,18 @@ class VaultVariantsTest {
                         RecordedLooks.of(1, now, now, "m" + node, ScrapeFailure.REFUSED, 0, "", false, null, Map.of()));
                 return;
             }
+            if (wiped.contains(node)) {
+                Map<String, JsonResponse> health =
+                        Map.of("health", json("'initialized': false, 'sealed': true, 'standby': true"));
+                watch.look(RecordedLooks.of(1, now, now, "m" + node, null, 200, "", false, null, health));
+                return;
+            }
             boolean leads = hasLeader && node == 0;
             String address = redacted || !hasLeader || isolated.contains(node) ? "" : "http://m0:1";
             Map<String, JsonResponse> responses = Map.of(
-                    "health", json("'initialized': true, 'sealed': false, 'standby': " + !leads + licence),
+                    "health",
+                            json("'initialized': true, 'sealed': false, 'standby': " + !leads + licence
+                                    + ", 'cluster_id': '" + clusterId + "'"),
                     "leader",
                             json(
                                     "'ha_enabled': true, 'is_self': %s, 'leader_address': '%s', 'raft_committed_index': 9, 'raft_applied_index': 9"
@@ -113,6 +123,22 @@ class VaultVariantsTest {
         Instant now = Instant.parse("2026-01-01T00:00:00Z");
         return ", 'server_time_utc': %d, 'license': {'state': 'autoloaded', 'expiry_time': '%s', 'terminated': %s}"
                 .formatted(now.getEpochSecond(), now.plus(Duration.ofDays(daysLeft)), terminated);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aNodeThatIsNotInitializedContradictsNoLeader(int rebuilt) {
+        Cluster cluster = new Cluster(3, 3, true);
+        cluster.clusterId = "old";
+        cluster.run(20);
+        cluster.wiped.addAll(Set.of(0, 1, 2));
+        cluster.run(10);
+
+        cluster.clusterId = "new";
+        cluster.wiped.removeIf(node -> node < rebuilt);
+        cluster.run(30);
+
+        assertThat(cluster.watch.fired()).contains("node-uninitialized").doesNotContain("own-cluster");
     }
 
     @Test

@@ -99,6 +99,11 @@ public final class SecondLeaders {
         return member.stray;
     }
 
+    /** Records that the member has no data, and so contradicts no leader. */
+    public void emptied(Look scrape) {
+        members.computeIfAbsent(scrape.member().name(), name -> new Member()).clusterId = null;
+    }
+
     /** Records a failed scrape. */
     public void failed(Look scrape) {
         Member member = members.computeIfAbsent(scrape.member().name(), name -> new Member());

@@ -59,6 +59,9 @@ public final class VaultDeriver implements Deriver {
     public Derivation derive(Look scrape, PageIndex page, boolean restarted) {
         Node node = Node.of(scrape);
         nodes.put(scrape.member().name(), node);
+        if (!body(scrape, "health").path("initialized").asBoolean(true)) {
+            secondLeaders.emptied(scrape);
+        }
         double followers = node.leads() ? followers(node) : Double.NaN;
         SecondLeaders.Claim claim = new SecondLeaders.Claim(
                 node.leads(), followers, node.clusterId().isEmpty() ? null : node.clusterId());
