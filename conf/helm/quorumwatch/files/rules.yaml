@@ -394,7 +394,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node marked a block with an invalid message as safe{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The block should have been replaced. This is a consensus failure, and bridged funds are at risk. Enable the interop filter's failsafe, pause the bridge of the node and call the chain's maintainers. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The block should have been replaced. This is a consensus failure, and bridged funds are at risk. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, pause the bridge of the node and call the chain's maintainers. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDataDiverged
         expr: quorumwatch:condition_firing:alerting{condition="data-diverged"}
         labels:
@@ -479,6 +479,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: more than one node reports being the Elector{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Two or more nodes report being the Elector, and each may choose a different Primary. Check that all nodes use the same bucket and prefix, that their clocks agree and that they reach each other on the election port. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchEmptyLeader
+        expr: quorumwatch:condition_firing:alerting{condition="empty-leader"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the member leads a new cluster without the data{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: It is the only voter of its cluster and accepts writes, while another running member last reported over twice its revision. This text quotes default thresholds; the cluster's may differ. Stop the member on its host and keep the data of every member, or, if you restored it on purpose, stop the old members. Clients may have written to the member. If its original data directory is only unmounted, put that back. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every member that has lost its data. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchEndpointInconsistent
         expr: quorumwatch:condition_firing:alerting{condition="endpoint-inconsistent"}
         labels:
@@ -743,8 +750,8 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: the node executed an invalid cross-chain message{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The message failed validation on two separate fetches. The chain must replace the block that contains it. Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          summary: '{{ $labels.watched }}: the node executed a cross-chain message that fails validation{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The message failed validation on two separate fetches. The chain must replace the block that contains it. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMessageUndeclared
         expr: quorumwatch:condition_firing:alerting{condition="message-undeclared"}
         labels:

@@ -201,6 +201,7 @@ class ArchitectureTest {
                 "RequestFailure",
                 "Texts",
                 "TlsFault",
+                "LinkSource",
                 "ServiceNeeds",
                 "WorsenedByRestart");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {

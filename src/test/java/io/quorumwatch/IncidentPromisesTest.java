@@ -264,7 +264,8 @@ class IncidentPromisesTest {
                         && incident.impact().members().containsKey(member);
                 if (!neverServes
                         && incident.causes().stream()
-                                .noneMatch(each -> each.cause().equals("split-brain"))
+                                .noneMatch(each ->
+                                        Set.of("split-brain", "empty-leader").contains(each.cause()))
                         && RestartWording.stops(cause.next(), member)
                         && !advice.safe()) {
                     assertThat(cause.next())

@@ -78,7 +78,7 @@ public final class FigureText {
         }
         Computed computed = Computed.named(name);
         if (computed == null) {
-            return quantity(format, values.number(name));
+            return isDefault(name) ? "" : quantity(format, values.number(name));
         }
         return switch (computed) {
             case LEADER -> leaders();
@@ -88,6 +88,17 @@ public final class FigureText {
             case LAG -> quantity(format, Math.rint(values.number(name)));
             default -> quantity(format, values.number(name));
         };
+    }
+
+    /** A parameter at its default says nothing about this cluster. */
+    private boolean isDefault(String name) {
+        return state.plan().cluster().parameters().values().get(name) instanceof Long value
+                && state.plan().catalogue().runbook().stream()
+                        .map(file -> file.get("parameters").get(name).get("default"))
+                        .filter(declared -> !declared.isAbsent())
+                        .reduce((base, override) -> override)
+                        .filter(declared -> declared.text().equals(value.toString()))
+                        .isPresent();
     }
 
     private String leaders() {

@@ -70,7 +70,7 @@ public record IncidentFact(
         WAS_UNREACHABLE,
         /** Their fault has ended as the detail says, in the words of its runbook. */
         ENDED,
-        /** The member was stopped for the cause in the detail, which a plain start would bring back. It has not rejoined since. */
+        /** The member was stopped for the cause in the detail, which a plain start would bring back. It has not rejoined since. The peers led beside it. */
         FENCED;
 
         /** Whether its members do not respond now. */

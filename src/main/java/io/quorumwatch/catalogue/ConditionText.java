@@ -29,6 +29,12 @@ public final class ConditionText {
             "round-slow-limit",
             "round-period + fold-deadline");
 
+    /** What the conditions about links state where the members do not report them. */
+    private static final Map<String, String> OF_DERIVED_LINKS = Map.of(
+            "partition", "not all {term:members} follow one {term:leader}",
+            "bond-missing", "a {term:member} shares no {term:leader} with one of its peers",
+            "bond-flapping", "a {term:member} or one of its peers keeps losing the {term:leader}");
+
     private final WatchPlan plan;
 
     ConditionText(WatchPlan plan) {
@@ -37,7 +43,7 @@ public final class ConditionText {
 
     /** A one-line summary; the key itself if the profile does not have the condition. */
     public String summary(String key, @Nullable String subject) {
-        return Objects.requireNonNullElse(text(key, subject, CatalogueEntry::summary), key);
+        return Objects.requireNonNullElse(text(key, subject, this::summaryOf), key);
     }
 
     /** What is true while the condition fires, in full sentences; empty if the profile does not have the condition. */
@@ -80,6 +86,16 @@ public final class ConditionText {
                     ? Terminology.DEFAULT.translate(name.substring(TERM.length()))
                     : FORMULAS.get(name);
         });
+    }
+
+    private String summaryOf(CatalogueEntry entry) {
+        String key = entry.spec().key();
+        String derived = OF_DERIVED_LINKS.get(key);
+        return derived != null
+                        && LinkSource.of(plan.catalogue()) == LinkSource.DERIVED
+                        && entry.summary().equals(Catalogue.DEFAULT.entry(key).summary())
+                ? derived
+                : entry.summary();
     }
 
     private @Nullable String text(

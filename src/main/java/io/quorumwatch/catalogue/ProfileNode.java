@@ -43,18 +43,26 @@ public final class ProfileNode {
     private final String existingPath;
 
     private final Map<String, String> patches;
+    private final boolean builtIn;
 
     /** Collected on first use, and never modified. */
     private volatile @Nullable Map<String, ProfileNode> collected;
 
     private ProfileNode(
-            String file, int line, String path, @Nullable Node node, String existingPath, Map<String, String> patches) {
+            String file,
+            int line,
+            String path,
+            @Nullable Node node,
+            String existingPath,
+            Map<String, String> patches,
+            boolean builtIn) {
         this.file = file;
         this.line = line;
         this.path = path;
         this.node = node;
         this.existingPath = existingPath;
         this.patches = patches;
+        this.builtIn = builtIn;
     }
 
     /** Parses a document; {@code file} is the name shown in errors. */
@@ -69,14 +77,24 @@ public final class ProfileNode {
      */
     public static ProfileNode parse(String file, String text, Map<String, String> patches) {
         try {
-            return new ProfileNode(file, 1, "", ProfileFiles.compose(file, text), "", Map.copyOf(patches));
+            return new ProfileNode(file, 1, "", ProfileFiles.compose(file, text), "", Map.copyOf(patches), false);
         } catch (InvalidConfigException e) {
             throw new Invalid(e.problems().get(0), "", Set.of(), null, true);
         }
     }
 
+    /** Internal: returns this value as part of a file in the agent's own jar. */
+    public ProfileNode asBuiltIn() {
+        return new ProfileNode(file, line, path, node, existingPath, patches, true);
+    }
+
+    /** Internal: whether the value is from the agent's own jar, and not from a user's file. */
+    public boolean isBuiltIn() {
+        return builtIn;
+    }
+
     private ProfileNode at(int line, String path, @Nullable Node value) {
-        return new ProfileNode(file, line, path, value, value == null ? existingPath : path, patches);
+        return new ProfileNode(file, line, path, value, value == null ? existingPath : path, patches, builtIn);
     }
 
     /** Whether the key is missing or has no value. */

@@ -3,6 +3,7 @@ package io.quorumwatch.incident;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import java.time.Instant;
@@ -17,24 +18,35 @@ import java.util.stream.Stream;
  */
 record Fences(CaseFile file, Instant now) {
 
+    private static final String SPLIT_BRAIN = "split-brain";
+
     /** Returns the facts with the present fences, which follow from the previous evaluation. */
     List<IncidentFact> addTo(List<IncidentFact> facts, Incident previous) {
-        Stream<IncidentFact> fences = Stream.concat(
-                        previous.facts().stream().filter(Fences::isFence),
-                        Situation.of(previous).stream().flatMap(this::carriedOut))
-                .distinct()
-                .filter(fence -> fence.members().stream().noneMatch(this::hasRejoined));
-        return Stream.concat(facts.stream().filter(fact -> !isFence(fact)), fences)
+        List<IncidentFact> earlier =
+                previous.facts().stream().filter(Fences::isFence).toList();
+        Map<List<String>, IncidentFact> fences = new LinkedHashMap<>();
+        Stream.of(
+                        earlier.stream(),
+                        Situation.of(previous).stream().flatMap(this::carriedOut),
+                        ofRivals(previous),
+                        earlier.stream().flatMap(this::ofRejectedSide))
+                .flatMap(each -> each)
+                .filter(fence -> fence.members().stream().noneMatch(this::hasRejoined))
+                .forEach(fence -> fences.putIfAbsent(fence.members(), fence));
+        return Stream.concat(facts.stream().filter(fact -> !isFence(fact)), fences.values().stream())
                 .toList();
     }
 
-    /** The fenced members that do not respond, each with the cause for which it was stopped. */
+    /** The fenced members that do not respond, each with the cause for which it was stopped. While nobody leads, their rivals count too. */
     Map<String, String> stopped(List<IncidentFact> facts) {
         Map<String, String> causes = new LinkedHashMap<>();
         for (IncidentFact fact : facts) {
             String cause = fact.detail();
             if (isFence(fact) && cause != null) {
                 notResponding(fact.members()).forEach(member -> causes.put(member.name(), cause));
+                if (file.leaders().isEmpty()) {
+                    notResponding(fact.peers()).forEach(rival -> causes.put(rival.name(), cause));
+                }
             }
         }
         return causes;
@@ -44,15 +56,52 @@ record Fences(CaseFile file, Instant now) {
         return fact.kind() == IncidentFact.Kind.FENCED;
     }
 
-    /** A member that sends an unusable response of its own has not been stopped. */
     private Stream<IncidentFact> carriedOut(Situation situation) {
-        if (!situation.proven() || !file.runbook().keepsStopped(situation.cause())) {
+        // The row of a fence only repeats it, and also names rivals that are held back for as long as nobody leads.
+        return fences(situation) && !situation.row().equals("fenced")
+                ? fence(situation.subjects(), List.of(), situation.cause())
+                : Stream.empty();
+    }
+
+    private boolean fences(Situation situation) {
+        return situation.proven() && file.runbook().keepsStopped(situation.cause());
+    }
+
+    /** Whichever of two committing leaders stops is fenced. That needs no verdict on which side is the cluster. */
+    private Stream<IncidentFact> ofRivals(Incident previous) {
+        boolean diverged = previous.conditions().stream()
+                .anyMatch(each -> each.firing() && each.condition().equals(Condition.HISTORY_DIVERGING.key()));
+        boolean split = Situation.of(previous).stream()
+                .anyMatch(each -> fences(each)
+                        && each.cause().equals(SPLIT_BRAIN)
+                        && each.subjects().isEmpty());
+        if (!split && !(diverged && file.runbook().keepsStopped(SPLIT_BRAIN))) {
             return Stream.empty();
         }
-        return notResponding(situation.subjects())
+        return previous.facts().stream()
+                .filter(fact -> fact.kind() == IncidentFact.Kind.LEADING
+                        && fact.members().size() > 1)
+                .flatMap(leading -> fence(leading.members(), leading.members(), SPLIT_BRAIN));
+    }
+
+    /** A fenced member that leads again while its rival is stopped is the side that the operator has chosen. */
+    private Stream<IncidentFact> ofRejectedSide(IncidentFact fence) {
+        return file.leaders().containsAll(fence.members())
+                ? fence(fence.peers(), fence.members(), SPLIT_BRAIN)
+                : Stream.empty();
+    }
+
+    /** Fences those of the members that have stopped. One that sends an unusable response of its own has not. */
+    private Stream<IncidentFact> fence(List<String> members, List<String> rivals, String cause) {
+        return notResponding(members)
                 .filter(member -> !member.look().isUnusable() || member.look().mayBeAStandIn())
-                .map(member -> new IncidentFact(
-                        IncidentFact.Kind.FENCED, List.of(member.name()), List.of(), null, situation.cause()));
+                .map(MemberCase::name)
+                .map(name -> new IncidentFact(
+                        IncidentFact.Kind.FENCED,
+                        List.of(name),
+                        rivals.stream().filter(rival -> !rival.equals(name)).toList(),
+                        null,
+                        cause));
     }
 
     private Stream<MemberCase> notResponding(List<String> names) {

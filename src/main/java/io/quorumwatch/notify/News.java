@@ -73,6 +73,11 @@ record News(Set<String> current, Set<String> latest, List<String> earlier) {
         return latest.stream().anyMatch(key -> Statement.kindOf(key) == kind && current.contains(key));
     }
 
+    /** Whether it makes a statement of this kind that the latest message did not. */
+    boolean adds(Statement kind) {
+        return current.stream().anyMatch(key -> Statement.kindOf(key) == kind && !latest.contains(key));
+    }
+
     boolean says(Statement kind) {
         return current.stream().anyMatch(key -> Statement.kindOf(key) == kind);
     }

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * <table>
  * <caption>How long a difference must last</caption>
  * <tr><td>No wait<td>A page, a higher severity, a page's first outage, cause or action, the withdrawal of a destructive step, a resolution
- * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, failed member, action or risk to data, a procedure's next command
- * <tr><td>{@link #CONFIRMATION}<td>Service returns or is in doubt, a lower severity, a condition without a proven cause, a step that remains
+ * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, failed member or risk to data, an action that protects data
+ * <tr><td>{@link #CONFIRMATION}<td>Service returns or is in doubt, a lower severity, a condition without a proven cause, any other new step
  * <tr><td>{@link #STABILITY}<td>Lost sight of an outage, a fault that has ended, a recent failure or action that returns
  * </table>
  *
@@ -63,6 +63,9 @@ record NewsRule(
 
     /** A fault's symptoms have fired by then. A standing warning must not hide what begins later. */
     static final Duration LATER_FAULT = Duration.ofMinutes(10);
+
+    /** By then its own scrapes show whether a member that has just gone is only restarting. */
+    private static final Duration NEXT_SCRAPES = Duration.ofSeconds(3);
 
     private static final String TYPED = Statement.TYPED.key("");
 
@@ -175,8 +178,9 @@ record NewsRule(
         for (String key : news.differences()) {
             Statement kind = Statement.kindOf(key);
             if (kind != null && !(knowsFault && Statement.OF_DIAGNOSIS.contains(kind))) {
+                // The step that remains must itself have lasted, so another one starts the wait again.
                 waits.compute(
-                        key,
+                        kind == Statement.AWAITED ? key + SituationStatements.presentStep(news) : key,
                         (same, none) -> news.current().contains(key)
                                 ? afterBeginning(kind, key, alert)
                                 : afterEnd(kind, key, alert));
@@ -218,15 +222,20 @@ record NewsRule(
                 if (SituationStatements.repeatsStep(key, news)) {
                     yield null;
                 }
+                if (SituationStatements.followsFromStop(key, news)) {
+                    yield NEXT_SCRAPES;
+                }
                 if (first || returns) {
                     yield first ? null : STABILITY;
                 }
                 if (SituationStatements.followsFromRestart(key, news)) {
                     yield STABILITY;
                 }
-                boolean urgent =
-                        pages && !news.lastSaid(Statement.ACTION) && !SituationStatements.continuesProcedure(key, news);
-                yield urgent ? Duration.ZERO : GATHERING;
+                if (pages && !news.lastSaid(Statement.ACTION)) {
+                    yield SituationStatements.continuesProcedure(key, news) ? GATHERING : Duration.ZERO;
+                }
+                boolean furtherFault = news.adds(Statement.MEMBER) || (pages && news.adds(Statement.CAUSE));
+                yield furtherFault || SituationStatements.protectsData(key, news) ? GATHERING : CONFIRMATION;
             }
             // A page that could only say "is down" has given the person nothing to work on yet.
             case FIRST_STEP ->
@@ -250,7 +259,8 @@ record NewsRule(
         // With nothing left to do, a person can wait for the resolution a little longer.
         Duration confirmation = news.current().contains(GENERAL_STEP) ? CONFIRMATION.multipliedBy(2) : CONFIRMATION;
         return switch (kind) {
-            case DISRUPTIVE_STEP -> Duration.ZERO;
+            case DISRUPTIVE_STEP ->
+                SituationStatements.mayBeUnderWay(key, alert.content()) ? NEXT_SCRAPES : Duration.ZERO;
             case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? (forPeople ? null : STABILITY) : confirmation;
             case SEVERITY ->
                 forPeople && key.equals(Statement.SEVERITY.key(Severity.CRITICAL.word())) ? null : confirmation;

@@ -24,6 +24,9 @@ final class SituationStatements {
 
     private static final String RUN = Statement.ACTION.key(describe(Action.Kind.RUN, ""));
 
+    private static final Set<String> PROTECTIVE_COMMANDS =
+            Set.of("backup", "pause-writes", "divert-clients", "choose-side");
+
     private SituationStatements() {}
 
     /**
@@ -91,13 +94,15 @@ final class SituationStatements {
                 .flatMap(keys -> keys);
     }
 
-    /** The disruptive steps that would restart the members which are down, or stop or restart those that have just restarted. */
+    /** The disruptive steps that would restart the members which are down, stop the fenced ones, or stop or restart those that have just restarted. */
     static Stream<String> carriedOut(Incident content) {
         Instant recently = content.at().minus(NewsRule.CONFIRMATION);
         List<Action> done = new ArrayList<>();
         for (IncidentFact fact : content.facts()) {
             if (fact.kind() == IncidentFact.Kind.REFUSING) {
                 done.add(Action.of(Action.Kind.RESTART, fact.members()));
+            } else if (fact.kind() == IncidentFact.Kind.FENCED) {
+                done.add(Action.of(Action.Kind.STOP, fact.members()));
             } else if (fact.kind() == IncidentFact.Kind.RESTARTED
                     && fact.since() != null
                     && fact.since().isAfter(recently)) {
@@ -106,6 +111,27 @@ final class SituationStatements {
             }
         }
         return done.stream().flatMap(SituationStatements::describe).map(Statement.DISRUPTIVE_STEP::key);
+    }
+
+    /** Whether the disruptive step restarts a member that its peers have just lost, while nothing is wrong with any other. */
+    static boolean mayBeUnderWay(String key, Incident content) {
+        String restart = Statement.DISRUPTIVE_STEP.key(describe(Action.Kind.RESTART, List.of())) + " ";
+        if (!key.startsWith(restart)) {
+            return false;
+        }
+        List<String> member = List.of(key.substring(restart.length()));
+        Instant recently = content.at().minus(NewsRule.GATHERING);
+        List<IncidentFact> losses = content.facts().stream()
+                .filter(fact -> fact.kind().isAbsence()
+                        || fact.kind() == IncidentFact.Kind.SCRAPE_FAILING
+                        || fact.kind() == IncidentFact.Kind.LINK_DOWN)
+                .toList();
+        return !losses.isEmpty()
+                && losses.stream()
+                        .allMatch(fact ->
+                                fact.members().equals(member) || fact.peers().equals(member))
+                && losses.stream()
+                        .allMatch(fact -> fact.since() != null && fact.since().isAfter(recently));
     }
 
     /** Whether the statement asks to start a member that has merely stopped, and whose restart an earlier message asked for. */
@@ -121,6 +147,22 @@ final class SituationStatements {
     /** Whether the statement is a command of the procedure that the latest message began. Its reader may be running it already. */
     static boolean continuesProcedure(String key, News news) {
         return key.startsWith(RUN) && news.stillSays(Statement.FIRST_STEP);
+    }
+
+    /** Whether the statement asks to save the data of a member that the latest message said to stop. Its reader may be about to start it. */
+    static boolean followsFromStop(String key, News news) {
+        String backup = RUN + "backup";
+        return key.startsWith(backup)
+                && news.latest()
+                        .contains(Statement.ACTION.key(describe(Action.Kind.STOP, List.of()))
+                                + key.substring(backup.length()));
+    }
+
+    /** Whether the statement asks to fence a member or to save data, or for any action while data is at risk. */
+    static boolean protectsData(String key, News news) {
+        return news.says(Statement.DATA)
+                || key.startsWith(Statement.ACTION.key(describe(Action.Kind.STOP, "")))
+                || PROTECTIVE_COMMANDS.stream().anyMatch(command -> key.startsWith(RUN + command));
     }
 
     /** Whether the latest message gave the same step, and asked to run this command for other members. A further failure is news by itself. */
@@ -151,6 +193,14 @@ final class SituationStatements {
                 .filter(key -> Statement.kindOf(key) == step)
                 .map(key -> fault.key(Statement.subjectOf(key)))
                 .anyMatch(key -> news.current().contains(key) && news.latest().contains(key));
+    }
+
+    /** Identifies the present step. */
+    static List<String> presentStep(News news) {
+        return news.current().stream()
+                .filter(key -> Statement.kindOf(key) == Statement.FIRST_STEP)
+                .sorted()
+                .toList();
     }
 
     /** Whether the key is about the step, and not about the cluster. */

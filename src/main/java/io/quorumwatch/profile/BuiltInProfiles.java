@@ -172,7 +172,10 @@ final class BuiltInProfiles {
     private static @Nullable ProfileNode resource(String name, String suffix) {
         String file = name + suffix;
         try (InputStream in = BuiltInProfiles.class.getResourceAsStream(name + "/" + file)) {
-            return in == null ? null : ProfileNode.parse(file, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return in == null
+                    ? null
+                    : ProfileNode.parse(file, new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                            .asBuiltIn();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -103,8 +103,7 @@ final class RestartCheck {
     }
 
     private Optional<RestartAdvice> checkFence() {
-        return fence(target)
-                .map(fence -> advice(Reason.DATA_AT_RISK, List.of(target.name()), text.fenced(fence.next())));
+        return fence(target).map(fence -> advice(Reason.DATA_AT_RISK, List.of(target.name()), text.fenced(fence)));
     }
 
     private Optional<RestartAdvice> checkCutOffReader() {

@@ -1,7 +1,9 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.restart.RestartAdvice.Reason;
@@ -125,7 +127,13 @@ final class RestartText {
                 + explain(Reason.TOLERATED, List.of());
     }
 
-    String fenced(String procedure) {
+    String fenced(Situation fence) {
+        String procedure = fence.next();
+        FirstStep step = fence.firstStep();
+        if (step != null && step.actions().stream().anyMatch(action -> "choose-side".equals(action.command()))) {
+            return procedure
+                    + render(" That start needs no approval. This ends when one side has a {term:leader} again.");
+        }
         return target.name()
                 + render(
                         " acted as a second {term:leader}. Do not start it as it is. This ends when it follows the {term:leader},")

@@ -87,7 +87,7 @@ class AnswersTest {
             interop/unclean-restart    | 80   | members     | NO      | op-1 is not serving
             interop/wrong-fork         | 100  | chains      | NO      | different fork
             netsy/single-node          | 30   | write-path  | YES     | synchronous writes
-            interop/forgery-replaced   | 32   | messages    | NO      | invalid cross-chain message
+            interop/forgery-replaced   | 32   | messages    | NO      | message that fails validation
             """)
     @Tag("simulation")
     void statesWhatIsSeen(String recording, int second, String key, State state, String text) {
@@ -100,6 +100,20 @@ class AnswersTest {
                             .contains(text);
                     assertThat(answer.state()).isEqualTo(state);
                 });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aggregator-cut, false", "clock-ahead-stall, true"})
+    @Tag("simulation")
+    void aParameterIsAFigureOnlyIfItDiffersFromItsDefault(String recording, boolean differs) {
+        ClusterSnapshot cluster = at("recordings/zipnet/" + recording, 10);
+        FigureText figures = new FigureText(cluster, cluster.at());
+
+        assertThat(new Answers(cluster, cluster.at())
+                        .all().stream()
+                                .anyMatch(
+                                        answer -> figures.of(answer.question()).contains("min-participants")))
+                .isEqualTo(differs);
     }
 
     @Test

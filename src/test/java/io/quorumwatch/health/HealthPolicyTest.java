@@ -30,6 +30,7 @@ class HealthPolicyTest {
                 "message-invalid",
                 "message-undeclared",
                 "own-cluster",
+                "empty-leader",
                 "primary-without-lock",
                 "revision-diverged");
         for (String profile : profiles.names()) {

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
@@ -20,6 +21,8 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** After the first message about the failed member m2, a person hears only what changes their work. */
 @Tag("simulation")
@@ -35,10 +38,48 @@ class StepNewsTest {
     private final List<IncidentCondition> conditions =
             new ArrayList<>(List.of(new IncidentCondition("member-down", "m2", Severity.PAGE, openedAt, true, null)));
 
+    private List<IncidentFact> facts = List.of();
+
     @BeforeEach
     void sendTheFirstMessage() {
         publish("member-frozen", CHECK_PROCESS);
         assertThat(world.slack.messages).hasSize(1);
+    }
+
+    @Test
+    void aPagesFirstActionIsSentAtOnceAndAnotherOnlyWhenItHasLasted() {
+        publish("member-stopped", START, 1);
+        assertThat(world.slack.messages).hasSize(2);
+
+        publish("member-stopped", step("Grow its disk.", Action.of(Action.Kind.REPAIR, M2, Action.Aspect.DISK)), 29);
+        assertThat(world.slack.messages).hasSize(2);
+        world.advance(3);
+        assertThat(world.slack.last().json().encode()).contains("Grow its disk.");
+    }
+
+    @Test
+    void fencingDoesNotWaitLikeOtherSteps() {
+        publish("member-stopped", START);
+        publish("split-brain", step("Stop it.", Action.of(Action.Kind.STOP, M2)), 12);
+
+        assertThat(world.slack.last().json().encode()).contains("Stop it.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"m2, true, 2, 2", "m2, false, 2, 3", "m3, false, 3, 3"})
+    void aRestartIsWithdrawnUnlessItsReaderHasJustCarriedItOut(String lost, boolean restarted, int atOnce, int later) {
+        publish("member-frozen", step("Restart it.", Action.of(Action.Kind.RESTART, M2)));
+
+        facts = List.of(
+                new IncidentFact(IncidentFact.Kind.LINK_DOWN, List.of("m1"), List.of(lost), world.time.wall(), null));
+        publish("member-frozen", CHECK_PROCESS, 1);
+        assertThat(world.slack.messages).hasSize(atOnce);
+
+        if (restarted) {
+            facts = List.of(new IncidentFact(IncidentFact.Kind.RESTARTED, M2, List.of(), world.time.wall(), null));
+        }
+        publish("member-frozen", CHECK_PROCESS, 4);
+        assertThat(world.slack.messages).hasSize(later);
     }
 
     @Test
@@ -115,7 +156,7 @@ class StepNewsTest {
                 List.of("member-down"),
                 false,
                 "m2 is away",
-                false,
+                step != null && step.actions().stream().anyMatch(Action::restarts),
                 false,
                 List.of(),
                 true,
@@ -133,7 +174,7 @@ class StepNewsTest {
                 null,
                 new Impact(Service.SERVING, Map.of("m2", "down"), new Impact.Voters(3, 2, 2)),
                 Durations.ZERO,
-                List.of()));
+                facts));
         world.advance(seconds);
     }
 }

@@ -244,7 +244,11 @@ class DeclarativeRulesTest {
     void builtInTextUsesConfiguredLimitsAndTheSystemsTerms(String base, String links) throws Exception {
         WatchPlan plan = new RuleLab("extends: " + base, "failed-scrapes: 8").plan();
         assertThat(plan.text().description("member-down", "a")).startsWith("8 consecutive scrapes");
-        assertThat(plan.text().summary("bond-flapping", "a")).isEqualTo(links + " are flapping");
+        assertThat(plan.text().summary("bond-flapping", "a"))
+                .isEqualTo(
+                        base.equals("netsy")
+                                ? "a node or one of its peers keeps losing the Primary"
+                                : links + " are flapping");
         assertThat(plan.catalogue().conditions())
                 .allSatisfy(condition -> assertThat(
                                 ConditionText.placeholders(plan.text().summary(condition.key(), null)

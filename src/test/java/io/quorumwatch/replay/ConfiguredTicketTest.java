@@ -45,10 +45,9 @@ class ConfiguredTicketTest {
                 .anyMatch(verdict -> verdict.severity() == Severity.PAGE)
                 .extracting(Verdict::subject)
                 .containsOnly("server-1");
-        assertThat(replayed.incidentAt(20).firstCause().next()).contains("ticket-expiry");
         assertThat(replayed.incidentAt(20).firstCause().firstStep().text())
-                .contains("server-1")
-                .doesNotContain("ticket-expiry");
+                .startsWith("Is the parameter ticket-expiry still right?")
+                .contains("server-1", "then update ticket-expiry");
     }
 
     @Test

@@ -99,6 +99,7 @@ class DeclaredRestartsTest {
                 .containsExactly(
                         "etcd crash-loop.failed-starts",
                         "etcd database-fragmented",
+                        "etcd empty-leader",
                         "patroni leader-multiple.first",
                         "patroni split-brain-risk.note",
                         "vault node-removed",

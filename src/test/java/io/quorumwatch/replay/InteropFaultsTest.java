@@ -248,6 +248,7 @@ class InteropFaultsTest {
         assertThat(watch.transactions(MessageStatus.VALID)).containsExactly(valid);
         assertThat(watch.transactions(MessageStatus.INVALID)).containsExactly(invalid);
         assertThat(watch.says("message-invalid", "b")).contains("activation block");
+        assertThat(latestStep()).startsWith("Is parameters.activation-time still right?");
     }
 
     @Test
@@ -263,6 +264,16 @@ class InteropFaultsTest {
         watch.watchFor(4);
         assertThat(watch.transactions(MessageStatus.VALID)).containsExactly(valid);
         assertThat(watch.transactions(MessageStatus.INVALID)).containsExactly(expired);
+        assertThat(latestStep()).startsWith("Is parameters.message-expiry still right?");
+    }
+
+    private String latestStep() {
+        return watch.judge
+                .incidents()
+                .get(watch.judge.incidents().size() - 1)
+                .situations()
+                .get(0)
+                .next();
     }
 
     @Test

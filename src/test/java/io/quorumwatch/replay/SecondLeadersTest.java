@@ -11,6 +11,7 @@ import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartAdvice;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -22,6 +23,43 @@ class SecondLeadersTest {
 
     private final NetsyWatch watch = new NetsyWatch(3);
     private final FakeNetsy cluster = watch.cluster();
+
+    @Test
+    void whicheverOfTwoCommittingLeadersStopsIsNotStartedAgain() {
+        var unused = splitsUnseen();
+        cluster.kill("node-3");
+        watch.strays(null);
+        watch.watchFor(A_WHILE);
+        assertThat(message().step()).contains("node-3", "do not start it as it is");
+        assertThat(advice("node-3").reason()).isEqualTo(RestartAdvice.Reason.DATA_AT_RISK);
+
+        watch.agentRestarts();
+        watch.watchFor(A_WHILE);
+        assertThat(advice("node-3").reason()).isEqualTo(RestartAdvice.Reason.DATA_AT_RISK);
+    }
+
+    @Test
+    void ifNeitherLeaderRunsTheReaderChoosesOneSide() {
+        String primary = splitsUnseen();
+        cluster.kill("node-3");
+        watch.strays(null);
+        watch.watchFor(A_WHILE);
+        cluster.kill("node-1");
+        cluster.kill("node-2");
+        watch.watchFor(A_WHILE);
+
+        String choice = "Choose the side whose writes to keep, and start only that.";
+        assertThat(message().step()).contains(primary + " and node-3", choice);
+        assertThat(List.of(advice(primary), advice("node-3"))).allSatisfy(advice -> {
+            assertThat(advice.safe()).isFalse();
+            assertThat(advice.message()).contains(choice).doesNotContain("Do not start");
+        });
+
+        cluster.start("node-3");
+        watch.strays("node-3");
+        watch.watchFor(A_WHILE);
+        assertThat(advice(primary).reason()).isEqualTo(RestartAdvice.Reason.DATA_AT_RISK);
+    }
 
     @Test
     void aNodeThatStartsAloneIsStoppedFencedAndRemembered() {
@@ -104,6 +142,22 @@ class SecondLeadersTest {
         watch.watchFor(Duration.ofMinutes(12));
         assertThat(incident().resolved()).isTrue();
         assertThat(message().factText()).contains("the writes of one side are lost");
+    }
+
+    /** Returns the earlier Primary, which the agent does not see while node-3 starts to lead too. */
+    private String splitsUnseen() {
+        watch.watchFor(A_WHILE);
+        String primary = cluster.primary();
+        cluster.hide(primary);
+        watch.strays("node-3");
+        watch.watchFor(A_WHILE);
+        cluster.show(primary);
+        watch.watchFor(A_WHILE);
+        return primary;
+    }
+
+    private RestartAdvice advice(String node) {
+        return RestartAdvice.of(watch.snapshot(), node, now(), Instant.MIN, DcsHealth.UNKNOWN, incident());
     }
 
     private boolean isReady(String node) {

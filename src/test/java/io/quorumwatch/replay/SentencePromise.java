@@ -17,6 +17,7 @@ public final class SentencePromise {
     private SentencePromise() {}
 
     public static void check(Incident incident, ClusterState state) {
+        GuessPromise.check(incident, state);
         assertThat(incident.summary()).doesNotContainPattern(CAPITAL).doesNotContainPattern("(\\S+ restarted)\\. \\1");
         // A member that has restarted as a new cluster serves alone.
         boolean reset =

@@ -33,7 +33,7 @@ class ZipnetRecordingsTest {
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         aggregator-silent | round-stall | aggregate-missing | aggregator | no aggregate | clients are sending;restart aggregator
-        clock-ahead-stall | round-stall | clients-absent | '' | a round needs 2 | Start clients;ZIPNET_MIN_PARTICIPANTS
+        clock-ahead-stall | round-stall | clients-absent | '' | min-participants is 2 | Start clients;ZIPNET_MIN_PARTICIPANTS
         participants-zero-prefixed | participants-zero | clients-absent | '' | without participants | Start clients
         stuck2-no-leader | leader-absent | election-unsettled | '' | no server | election timeout;bootstrap delay;clocks;network
         stuck3-registered-not-mirrored | round-stall | client-bundles-not-replicated | '' | registering client | do not reach;ZIPNET_BOOTSTRAP

@@ -35,8 +35,9 @@ class ZipnetRunbookTest {
         instance.clientBundles = 1;
         expect(
                 "clients-absent",
+                "min-participants (2) is still right",
                 "Start clients",
-                "lower ZIPNET_MIN_PARTICIPANTS (now 2)",
+                "lower ZIPNET_MIN_PARTICIPANTS",
                 "signature",
                 "same value",
                 "ConnectTimeout");

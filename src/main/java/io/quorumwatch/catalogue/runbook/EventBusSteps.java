@@ -53,6 +53,9 @@ final class EventBusSteps {
         if (remedy.destructive() || actions.stream().anyMatch(action -> action.kind() == Action.Kind.STOP)) {
             return null;
         }
+        if (remedy.template().startsWith("{log-tail}") && !remedy.template().contains("host")) {
+            return null;
+        }
         if (remedy.template().contains("{inspect}")) {
             return REPLY;
         }

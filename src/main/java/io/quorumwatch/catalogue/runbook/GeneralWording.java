@@ -26,6 +26,7 @@ final class GeneralWording {
             Map.entry("sides", "groups of members"),
             Map.entry("sources", "the discovery file or DNS name"),
             Map.entry("target", "the cluster"),
+            Map.entry("unreached", "the members"),
             Map.entry("until", "the end of the window"));
 
     private GeneralWording() {}

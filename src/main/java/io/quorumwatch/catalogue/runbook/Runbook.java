@@ -38,11 +38,17 @@ public final class Runbook {
     private final Set<String> dataAtRisk = new HashSet<>();
     private final Map<String, Set<String>> sharedSymptoms;
     private final SortedMap<String, List<Remedy>> remedies;
+    private final Set<String> customRemedies;
 
     /** The text between the placeholders of each destructive remedy. */
     private final List<List<String>> destructiveLiterals;
 
-    Runbook(List<CauseSpec> causes, Map<String, Set<String>> sharedSymptoms, Map<String, List<Remedy>> remedies) {
+    Runbook(
+            List<CauseSpec> causes,
+            Map<String, Set<String>> sharedSymptoms,
+            Map<String, List<Remedy>> remedies,
+            Set<String> customRemedies) {
+        this.customRemedies = Set.copyOf(customRemedies);
         this.causes = List.copyOf(causes);
         this.sharedSymptoms = Map.copyOf(sharedSymptoms);
         this.remedies = Collections.unmodifiableSortedMap(new TreeMap<>(remedies));
@@ -123,6 +129,11 @@ public final class Runbook {
     /** The alternatives of each remedy, by cause, condition or {@code KEY.VARIANT}. */
     public SortedMap<String, List<Remedy>> remedies() {
         return remedies;
+    }
+
+    /** Internal: whether a user wrote the remedy with this key, or the one that it falls back to. */
+    public boolean isCustom(String key) {
+        return customRemedies.contains(remedies.containsKey(key) ? key : key.split("\\.", 2)[0]);
     }
 
     /** Whether an earlier release, whose steps declare nothing, could have rendered the text from a destructive remedy. */

@@ -33,6 +33,7 @@ final class RunbookParser {
     private final Map<String, CauseSpec> causes = new HashMap<>();
     private final List<String> order = new ArrayList<>();
     private final Map<String, List<Remedy>> remedies = new HashMap<>();
+    private final Set<String> customRemedies = new HashSet<>();
 
     /** Where each rule got its remedy. */
     private final Map<String, RuleSource> ruleSources = new HashMap<>();
@@ -74,12 +75,13 @@ final class RunbookParser {
         groups.forEach((group, members) ->
                 members.forEach(condition -> shared.computeIfAbsent(condition, key -> new HashSet<>())
                         .addAll(groupRoles.getOrDefault(group, Set.of()))));
-        return new Runbook(order.stream().map(causes::get).toList(), shared, remedies);
+        return new Runbook(order.stream().map(causes::get).toList(), shared, remedies, customRemedies);
     }
 
     static ProfileNode resource(String name) {
         try (InputStream in = Objects.requireNonNull(RunbookParser.class.getResourceAsStream(name), name)) {
-            return ProfileNode.parse(name, new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            return ProfileNode.parse(name, new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .asBuiltIn();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -171,6 +173,9 @@ final class RunbookParser {
             throw node.unknown("cause or condition", owner, known);
         }
         remedies.put(key, parser.parse(key, node));
+        if (!node.isBuiltIn()) {
+            customRemedies.add(key);
+        }
     }
 
     /** A rule that explains other conditions is a cause under its own key. */

@@ -46,11 +46,16 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             #   alertmanagers: ["http://127.0.0.1:9093"]
             """;
 
-    private static final String TICKET_EXAMPLE = """
+    private static final String PARAMETERS_EXAMPLE = """
             # The alert for rounds without participants needs the logs. Add to each member:
             #   logs: {file: /var/log/MEMBER.log}
-            # The alert for an expiring ticket needs its time. Add to the cluster:
-            #   parameters: {ticket-expiry: {MEMBER: "YYYY-MM-DDT00:00:00Z"}}
+            # The agent cannot read the servers' settings, or when a ticket expires. Add to the cluster, with your own values:
+            #   parameters:
+            #     min-participants: 1
+            #     round-period: 3s
+            #     round-deadline: 15s
+            #     fold-deadline: 2s
+            #     ticket-expiry: {MEMBER: "YYYY-MM-DDT00:00:00Z"}
             """;
 
     /** A configuration with an arbitrary profile, for validating the arguments before any request is sent. */
@@ -90,7 +95,7 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
                                 + writeCheck(profile) + "\n");
             }
             if (terms.parameters().containsKey("ticket-expiry")) {
-                header.append(TICKET_EXAMPLE);
+                header.append(PARAMETERS_EXAMPLE);
             }
             int grpcPort = grpcPorts.getOrDefault(profile, 0);
             Map<String, Object> settings = settings(grpcPort);

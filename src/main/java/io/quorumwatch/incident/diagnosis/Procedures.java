@@ -36,6 +36,8 @@ public final class Procedures {
     /** A longer text without a brief is left to the link, because a part of it could lack its warnings. */
     private static final int MAX_SHOWN_CHARACTERS = 400;
 
+    private static final String LEADERLESS = "leader-absent.majority";
+
     private final CaseFile file;
     private final Instant now;
     private final StepRenderer renderer;
@@ -61,11 +63,18 @@ public final class Procedures {
      * @param noted the conditions whose notes it includes
      */
     public Procedure write(List<Candidate> group, List<Verdict> noted, RestartApprovals approvals) {
-        return write(group, noted, List.of(), approvals);
+        return compose(group, noted, List.of(), approvals);
     }
 
-    /** Like {@link #write(List, List, RestartApprovals)}, and begins with the logs of a running majority that has no leader, if there is one. */
-    public Procedure write(
+    /** Returns the procedure of a situation, which guesses nothing. It begins with the logs of a running majority that has no leader. */
+    public Procedure writeObserved(
+            List<Candidate> group, List<Verdict> noted, List<String> leaderless, RestartApprovals approvals) {
+        ObservedSteps steps = new ObservedSteps(file, renderer, now);
+        return compose(
+                group.stream().flatMap(each -> steps.of(each, leaderless)).toList(), noted, leaderless, approvals);
+    }
+
+    private Procedure compose(
             List<Candidate> group, List<Verdict> noted, List<String> leaderless, RestartApprovals approvals) {
         List<Candidate> ordered =
                 ordered(group, member -> approvals.prerequisite(List.of(member)).isPresent());
@@ -102,14 +111,14 @@ public final class Procedures {
                 whole.restarts());
     }
 
-    /** Their logs say why they elect nobody, whereas the step only guesses. Nothing may delay fencing, though. */
+    /** Their logs say why they elect nobody. Nothing may delay fencing, though. */
     private Instruction logsBefore(Instruction step, List<String> leaderless) {
         boolean readsThem = step.actions().stream()
                 .anyMatch(action -> action.aspects().contains(Action.Aspect.LOG)
                         && action.members().stream().anyMatch(leaderless::contains));
-        return leaderless.isEmpty() || readsThem || step.fences()
+        return leaderless.isEmpty() || (readsThem && !file.runbook().isCustom(LEADERLESS)) || step.fences()
                 ? Instruction.NONE
-                : renderer.render(Step.of("leader-absent.majority")
+                : renderer.render(Step.of(LEADERLESS)
                         .with("running", leaderless)
                         .with("running_described", Prose.list(leaderless)));
     }

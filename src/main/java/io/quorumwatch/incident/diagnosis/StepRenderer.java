@@ -22,6 +22,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Selects the alternative of a remedy whose preconditions hold now, and fills in its placeholders. */
 final class StepRenderer {
@@ -132,6 +133,15 @@ final class StepRenderer {
         }
     }
 
+    /** The members that do not respond; null if all do. */
+    private @Nullable String unreached() {
+        List<String> names = file.members().stream()
+                .filter(member -> !member.answers())
+                .map(MemberCase::name)
+                .toList();
+        return names.isEmpty() ? null : Prose.list(names);
+    }
+
     private Remedy general(Step step) {
         return find(Cause.UNKNOWN, step).orElseThrow();
     }
@@ -153,6 +163,7 @@ final class StepRenderer {
         Map<String, Object> details = new HashMap<>(step.details());
         details.putIfAbsent("condition", step.remedy().split("\\.", 2)[0]);
         addReadableForms(details);
+        details.computeIfAbsent("unreached", key -> unreached());
         if (member.pod() != null) {
             details.put("namespace", member.pod().namespace());
         }

@@ -69,7 +69,7 @@ public final class Matches {
         return IntStream.range(0, matches.size())
                 .mapToObj(index -> {
                     Match match = matches.get(index);
-                    Procedure procedure = procedures.write(
+                    Procedure procedure = procedures.writeObserved(
                             match.findings(),
                             match.noted(),
                             match.explainsOutage() ? leaderless : List.of(),

@@ -24,9 +24,7 @@ public record Row(
         /** The state of the members and links, from the incident's facts. */
         OBSERVED,
         /** The number of restarts, and the time that they span. */
-        RESTARTS,
-        /** As {@link #HEADLINE}. The headline of an unproven finding follows as a guess. */
-        HEADLINE_OR_GUESS
+        RESTARTS
     }
 
     static Row row(String name, String description, Function<Scene, Stream<Candidate>> predicate) {

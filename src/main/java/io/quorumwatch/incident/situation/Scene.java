@@ -3,6 +3,7 @@ package io.quorumwatch.incident.situation;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
@@ -82,9 +83,15 @@ public record Scene(
     private Stream<Candidate> present() {
         return proposal.candidates().stream()
                 .filter(each -> each.phase() == Phase.PRESENT && (each.isProven() || isWorthChecking(each)))
-                .filter(each -> !isRecovering(each))
+                .filter(each -> !isRecovering(each) && !wasStoppedFor(each))
                 .sorted(Comparator.comparing((Candidate each) -> !votes(each))
                         .thenComparing(each -> String.valueOf(each.id().subject())));
+    }
+
+    /** The condition outlasts the stop that its step asked for. A member that is only silent may still run. */
+    private boolean wasStoppedFor(Candidate finding) {
+        MemberCase member = file.member(finding.id().subject());
+        return member != null && member.gone() && finding.id().cause().equals(stopped.get(member.name()));
     }
 
     /** Whether the finding restates a condition that is no longer true, and only waits out its recovery period. */
@@ -177,7 +184,7 @@ public record Scene(
     /** All stopped members, if starting some of them restores service. */
     Stream<Candidate> neededMembers() {
         boolean needed = proven(Cause.MEMBER_STOPPED).anyMatch(each -> QuorumFacts.restoresService(each.step()));
-        return stoppedMembers().filter(each -> needed);
+        return stoppedMembers().filter(each -> needed && stoppedSides().isEmpty());
     }
 
     Stream<Candidate> stoppedMembers() {
@@ -202,14 +209,29 @@ public record Scene(
     }
 
     Stream<Candidate> fenced() {
+        List<String> sides = stoppedSides();
         return stopped.entrySet().stream()
                 .map(each -> Candidate.observed(
                         new CauseId(each.getValue(), each.getKey()),
                         Basis.PROOF,
-                        Step.of(each.getValue() + Runbook.STOPPED, file.member(each.getKey())),
+                        sides.contains(each.getKey())
+                                ? Step.of("unknown.two-sides").with("sides", Prose.list(sides))
+                                : Step.of(each.getValue() + Runbook.STOPPED, file.member(each.getKey())),
                         Stream.of(each.getValue(), Cause.MEMBER_STOPPED)
                                 .flatMap(cause -> proposal.explainedBy(new CauseId(cause, each.getKey())).stream())
                                 .toList()));
+    }
+
+    /** The leaders of a split brain, if all of them have stopped and no other member leads. */
+    private List<String> stoppedSides() {
+        List<String> sides = facts.stream()
+                .filter(fact ->
+                        fact.kind() == IncidentFact.Kind.FENCED && !fact.peers().isEmpty())
+                .flatMap(fence -> Stream.concat(fence.members().stream(), fence.peers().stream()))
+                .distinct()
+                .sorted()
+                .toList();
+        return file.leaders().isEmpty() && stopped.keySet().containsAll(sides) ? sides : List.of();
     }
 
     /** Once the starts have ended, the member is running or stopped like any other. In an outage, two may be attempts to repair it. */

@@ -27,7 +27,10 @@ public final class SituationTable {
                             "A replaced leader is unreachable, and may still accept writes",
                             s -> s.proven(Condition.SPLIT_BRAIN_RISK.key()))
                     .beforeAnyPage(),
-            row("cluster-reset", "One member restarted as a new cluster", s -> s.proven("cluster-reset"))
+            row(
+                            "cluster-reset",
+                            "One member restarted as a new cluster",
+                            s -> s.proven("empty-leader", "cluster-reset"))
                     .beforeAnyPage(),
             row("data-lost", "Committed entries are gone", Scene::dataLost).beforeAnyPage());
 
@@ -128,13 +131,12 @@ public final class SituationTable {
                             "monitoring-port-closed")),
             row("agent-cut-off", "The agent reaches too few members, and no outage is proven", Scene::agentCutOff));
 
-    /** These rows know what is wrong, but not why. Their steps only check. */
+    /** These rows know what is wrong, but not why. Their steps check only what was seen. */
     private static final List<Row> INVESTIGATE = List.of(
             row(
-                            "profile-suspect",
-                            "An unproven cause of a runbook that can stop a member",
-                            s -> s.ofRunbook().filter(Scene::isLikely).filter(s::canStopService))
-                    .titled(Title.HEADLINE_OR_GUESS),
+                    "profile-suspect",
+                    "An unproven cause of a runbook that can stop a member",
+                    s -> s.ofRunbook().filter(Scene::isLikely).filter(s::canStopService)),
             row(
                             "network-flapping",
                             "A member or link keeps dropping out without a restart",
@@ -194,8 +196,7 @@ public final class SituationTable {
                     .titled(Title.OBSERVED));
 
     private static final List<Row> OTHERS = List.of(
-            row("profile-other", "Any other cause of a runbook", Scene::ofRunbook)
-                    .titled(Title.HEADLINE_OR_GUESS),
+            row("profile-other", "Any other cause of a runbook", Scene::ofRunbook),
             row(
                     "condition",
                     "A firing condition that no earlier row accounts for, the most severe first",
@@ -209,6 +210,11 @@ public final class SituationTable {
             .toList();
 
     private SituationTable() {}
+
+    /** Whether a situation of this row that has no title names its unproven cause in its fact. */
+    public static boolean mayGuess(String row) {
+        return row.equals("profile-suspect") || row.equals("profile-other");
+    }
 
     public static List<Row> rows() {
         return ROWS;

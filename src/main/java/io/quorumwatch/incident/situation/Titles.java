@@ -3,6 +3,7 @@ package io.quorumwatch.incident.situation;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.Candidate;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
@@ -23,8 +24,8 @@ record Titles(Scene scene, Match match) {
     @Nullable
     String title() {
         return switch (match.row().title()) {
-            case HEADLINE, HEADLINE_OR_GUESS -> isStated() ? headline() : null;
-            case OWN -> render("situation." + match.row().name());
+            case HEADLINE -> isStated() ? headline() : null;
+            case OWN -> ownTitle();
             case RESTARTS -> restarts();
             case OBSERVED -> null;
         };
@@ -32,8 +33,7 @@ record Titles(Scene scene, Match match) {
 
     @Nullable
     String fact() {
-        boolean guesses = match.row().title() == Row.Title.HEADLINE_OR_GUESS && !isStated();
-        if (guesses) {
+        if (SituationTable.mayGuess(match.row().name()) && !isStated()) {
             return "A guess: " + headline() + ".";
         }
         // An urgent step may stop the member, and a warning about quorum would make its reader hesitate.
@@ -74,6 +74,13 @@ record Titles(Scene scene, Match match) {
         }
         return first.isProven()
                 || (first.basis() != Basis.NONE && (first.restatesCondition() || scene.isPending(first)));
+    }
+
+    /** A runbook can say why its member was fenced. */
+    private @Nullable String ownTitle() {
+        String key = headlines().keyOf(match.findings().get(0), scene.file());
+        return render(
+                key.endsWith(Runbook.STOPPED) ? key : "situation." + match.row().name());
     }
 
     private @Nullable String headline() {

@@ -11,6 +11,8 @@ import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.incident.situation.SituationTable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -215,12 +217,20 @@ public final class MessageComposer {
                                 .findFirst()
                                 .map(Prose::sentence)
                                 .orElse(""),
-                        Objects.requireNonNullElse(leading.fact(), ""),
+                        ownFact(),
                         summary.durations().outages() > 1 ? "" : note,
                         leadershipMatters ? Prose.sentence(seen.leadership()) : "",
                         outageStart())
                 .filter(sentence -> !sentence.equals(Prose.sentence(fault)))
                 .toList();
+    }
+
+    /** A built-in guess stays behind the link. The step that a user wrote for an unproven cause makes sense only beside that cause. */
+    private String ownFact() {
+        WatchPlan plan = summary.plan();
+        boolean guess = leading.title() == null && SituationTable.mayGuess(leading.row());
+        boolean custom = plan != null && Runbook.of(plan.catalogue()).isCustom(leading.cause());
+        return guess && !custom ? "" : Objects.requireNonNullElse(leading.fact(), "");
     }
 
     /** The members that a title is about. */

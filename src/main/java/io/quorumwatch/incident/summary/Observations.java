@@ -5,6 +5,8 @@ import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.LinkSource;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.Serving;
 import java.util.ArrayList;
@@ -118,6 +120,10 @@ record Observations(IncidentSummary summary) {
         if (links.isEmpty()) {
             return "";
         }
+        WatchPlan plan = summary.plan();
+        if (plan != null && LinkSource.of(plan.catalogue()) == LinkSource.DERIVED) {
+            return detached(links, named, plan);
+        }
         List<String> from =
                 links.stream().flatMap(link -> link.members().stream()).toList();
         List<String> to = links.get(0).peers();
@@ -144,6 +150,26 @@ record Observations(IncidentSummary summary) {
         return pairs.size() == ends.size() * (ends.size() - 1) / 2
                 ? Prose.list(ends) + " have no working connections to each other"
                 : "the connections " + Prose.list(pairs) + " are down";
+    }
+
+    /** Derived links show only who does not follow the leader. Without a single leader, the leadership says all that is known. */
+    private String detached(List<IncidentFact> links, Set<String> named, WatchPlan plan) {
+        List<String> leaders = members(Kind.LEADING);
+        if (leaders.size() != 1) {
+            return "";
+        }
+        List<String> detached = links.stream()
+                .filter(link -> link.members().equals(leaders) || link.peers().containsAll(leaders))
+                .flatMap(link -> (link.members().equals(leaders) ? link.peers() : link.members()).stream())
+                .filter(member -> !named.contains(member))
+                .distinct()
+                .sorted()
+                .toList();
+        named.addAll(detached);
+        String predicate =
+                (plan.catalogue().topology() == Topology.LEADER ? " not follow the " : " not stream from the ")
+                        + summary.facts().leader();
+        return clause(detached, " does" + predicate, " do" + predicate);
     }
 
     /** Returns the members with this fact that are not named yet, and adds them to those that are. */

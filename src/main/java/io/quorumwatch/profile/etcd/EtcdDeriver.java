@@ -1,19 +1,26 @@
 package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
+import io.quorumwatch.profile.reading.SecondLeaders;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ProbePlan;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Declares etcd's probes and adds membership, alarms and health to the readings of one cluster. */
 public final class EtcdDeriver implements Deriver {
@@ -38,15 +45,19 @@ public final class EtcdDeriver implements Deriver {
 
     private final Map<String, EtcdMember> members = new HashMap<>();
     private final RoundTrips roundTrips = new RoundTrips();
-    private final boolean probesEnabled;
+    private final EmptyLeaders emptyLeaders = new EmptyLeaders();
+    private final @Nullable Duration probeInterval;
     private final ProbePlan probes;
     private final GrpcPort grpcPort;
+    private List<PeerCertificate> certificates = List.of();
 
     public EtcdDeriver(ClusterConfig cluster) {
-        probesEnabled = cluster.options().probeEvery() != null;
+        probeInterval = cluster.options().probeEvery();
+        emptyLeaders.setMembers(
+                cluster.members().stream().map(MemberConfig::name).toList());
         int port = cluster.parameters().grpcPort();
         probes = port == 0 ? PROBES : EtcdApi.overGrpc(port);
-        grpcPort = new GrpcPort(probesEnabled ? port : 0);
+        grpcPort = new GrpcPort(probeInterval != null ? port : 0);
     }
 
     @Override
@@ -69,14 +80,37 @@ public final class EtcdDeriver implements Deriver {
                 .mapToDouble(EtcdMember::commitIndex)
                 .max()
                 .orElse(0);
-        return members.computeIfAbsent(reading.member(), name -> new EtcdMember(probesEnabled, grpcPort))
-                .enrich(reading, look.probe(), page, highestCommit, roundTrips.update(reading, page));
+        MemberReading enriched = members.computeIfAbsent(
+                        reading.member(), name -> new EtcdMember(probeInterval, grpcPort))
+                .enrich(reading, look.probe(), page, highestCommit, roundTrips.update(reading, page), certificates);
+        if (look.probe() != null) {
+            certificates = look.probe().peerCertificates();
+        }
+        Signals.Builder signals = enriched.signals().toBuilder();
+        boolean alone = emptyLeaders.update(enriched);
+        signals.set(SecondLeaders.ALONE, alone ? 1 : 0);
+        if (alone) {
+            // Otherwise it would count as the cluster, and a load balancer would send it clients.
+            signals.set(Signal.IN_GROUP, 0);
+        }
+        return enriched.with(signals.build(), enriched.status());
+    }
+
+    @Override
+    public void scrapeFailed(Look scrape) {
+        emptyLeaders.failed(scrape);
+    }
+
+    @Override
+    public void resume(Instant until, List<Verdict> active) {
+        emptyLeaders.resume(active);
     }
 
     @Override
     public void keepOnly(Set<String> names) {
         members.keySet().retainAll(names);
         roundTrips.keepOnly(names);
+        emptyLeaders.setMembers(names);
     }
 
     private static double value(PageIndex page, String name) {

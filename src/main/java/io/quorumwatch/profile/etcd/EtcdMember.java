@@ -40,6 +40,7 @@ final class EtcdMember {
     private final Map<String, Instant> snapshotSeenAt = new TreeMap<>();
     private final boolean probesEnabled;
     private final GrpcPort grpcPort;
+    private final OwnCertificate certificate;
     private Signals previous = Signals.NONE;
     private @Nullable ProbeResult probe;
     private ProbeReport report = ProbeReport.NONE;
@@ -53,9 +54,10 @@ final class EtcdMember {
     private boolean gaugeShowedLearner;
     private boolean healthHasPassed;
 
-    EtcdMember(boolean probesEnabled, GrpcPort grpcPort) {
+    EtcdMember(@Nullable Duration probeInterval, GrpcPort grpcPort) {
         this.grpcPort = grpcPort;
-        this.probesEnabled = probesEnabled;
+        probesEnabled = probeInterval != null;
+        certificate = new OwnCertificate(Objects.requireNonNullElse(probeInterval, Duration.ZERO));
     }
 
     MemberReading enrich(
@@ -63,7 +65,8 @@ final class EtcdMember {
             @Nullable ProbeResult latest,
             PageIndex page,
             double highestCommit,
-            double secondSlowestLink) {
+            double secondSlowestLink,
+            List<PeerCertificate> knownCertificates) {
         if (!Objects.equals(identity, reading.identity())) {
             identity = reading.identity();
             learner = null;
@@ -101,7 +104,7 @@ final class EtcdMember {
                 learner == null && !isLearner,
                 probeFoundAlarms || inferred.isEmpty() ? report.alarms() : inferred,
                 probeProblem(connection),
-                own,
+                certificate.update(reading, own, knownCertificates),
                 certificates,
                 snapshotsTo(reading, page),
                 List.of(),

@@ -38,7 +38,11 @@ public final class OwnClusterDiagnosis implements Diagnosis {
         for (MemberCase member : file.committee()) {
             Fact alone = leadsAlone(file, member, now);
             boolean survivor = file.committee().stream().noneMatch(other -> !other.equals(member) && other.answers());
-            if (survivor && member.starts().last() != null && !file.stands(Condition.HISTORY_LOST)) {
+            if (member.isFenced() || (survivor && file.stands(Condition.HISTORY_LOST))) {
+                // An empty leader and a restored one have causes of their own.
+                continue;
+            }
+            if (survivor && member.starts().last() != null) {
                 Fact onlyCopy = new Fact(
                         Truth.TRUE,
                         () -> member.name()

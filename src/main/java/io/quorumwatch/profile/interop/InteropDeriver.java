@@ -180,7 +180,8 @@ public final class InteropDeriver implements Deriver, RpcSession {
         if (serving) {
             signals.set(Signal.IN_GROUP, 1);
             summary.addSignals(signals);
-            signals.set("chain-id", chainNumber(chain));
+            signals.set("chain-id", chainNumber(chain.chainId()));
+            ParameterEvidence.addSignals(signals, chain, set.chains);
             signals.set("replaced-block", chain.messages.replacements.update(chain.messages.active()));
         }
         signals.set(Signal.UNREADY, serving ? 0 : 1);
@@ -193,8 +194,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
     }
 
     /** NaN for an ID that a signal cannot hold exactly. */
-    private static double chainNumber(ChainFollower chain) {
-        String id = chain.chainId();
+    static double chainNumber(@Nullable String id) {
         double number = id == null ? Double.NaN : Double.parseDouble(Hex.decimal(id));
         return number < 0x1p53 ? number : Double.NaN;
     }

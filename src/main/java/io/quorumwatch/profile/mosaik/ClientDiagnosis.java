@@ -68,7 +68,7 @@ public final class ClientDiagnosis implements Diagnosis {
                                 common,
                                 List.of(fewerThanExpected),
                                 waiting.isTrue() ? List.of(waiting) : List.of(),
-                                () -> Step.of(ABSENT))
+                                () -> absentStep(file, registered))
                         .provenBy(common),
                 new Hypothesis(
                                 NOT_REPLICATED,
@@ -82,6 +82,13 @@ public final class ClientDiagnosis implements Diagnosis {
                         .provenBy(unreplicated));
     }
 
+    /** While some clients are registered, only the configured minimum says that they are too few. */
+    private static Step absentStep(CaseFile file, double registered) {
+        return registered > 0 && registered < needed(file) && !file.stands(Condition.PARTICIPANTS_ZERO)
+                ? Step.of(ABSENT).with("parameter", "min-participants")
+                : Step.of(ABSENT);
+    }
+
     /** Empty rounds, or a registry below the minimum. Fewer clients than expected prove nothing, because rounds may not need them. */
     private static Fact shortage(CaseFile file, double registered, Instant now) {
         if (file.stands(Condition.PARTICIPANTS_ZERO)) {
@@ -91,7 +98,8 @@ public final class ClientDiagnosis implements Diagnosis {
         if (Double.isNaN(registered) || (registered < needed && CommitteeFacts.rejoining(file, now))) {
             return new Fact(Truth.UNKNOWN, () -> "how many clients are registered");
         }
-        String count = "the client registry holds " + (long) registered + ", a round needs " + needed;
+        String count = "the client registry holds " + (long) registered
+                + (needed > 1 ? ", and the parameter min-participants is " + needed : "");
         return registered >= needed && file.stands(Condition.CLIENTS_MISSING)
                 ? new Fact(Truth.UNKNOWN, () -> "whether rounds need the unregistered clients: " + count)
                 : new Fact(Truth.of(registered < needed), () -> count);

@@ -12,6 +12,7 @@
 .inferred: no metric proves it
 .left: it left gracefully
 .limit: the agent has reached its member limit
+.links: members report lost links
 .majority: a majority runs
 .member: only some members are affected
 .moved: its peers still reach it
@@ -20,6 +21,7 @@
 .recovered: the fault has ended
 .recovering: the fault has ended
 .removed: it was removed from the member list
+.responding: it responds
 .restored: the agent has restarted
 .rivals: there are several leaders
 .silent: its host does not respond
@@ -27,6 +29,7 @@
 .stuck: it does not recover
 .tls: the TLS handshake fails
 .trailing-slash: the URL ends with a slash
+.two-sides: both leaders of a split brain have stopped
 .unconfirmed: its peers do not confirm the failure
 .unknown: no other profile fits
 .unreachable: it does not respond at all
@@ -49,5 +52,6 @@
 "watchdog_failed": the watchdog of a replica has failed
 "has_room": space has been freed
 "maybe_removed": it may have been removed
+"parameter": a parameter is the only evidence
 "says": the member reports a reason
 "votes: 2": there are two voters

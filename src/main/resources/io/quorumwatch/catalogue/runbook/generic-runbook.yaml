@@ -84,10 +84,11 @@ causes:
     remedy:
       brief: >-
         Send {cluster} a request from another host. If it works, check the agent's network path to {url}. Otherwise check the
-        {term:members}' hosts and processes.
+        hosts and processes of {detail.unreached}.
       check: >-
         Check the network and DNS on the agent's host (`ip route`, ping a member), and that no firewall blocks the port of {url}. Check the
-        {term:cluster} from another host before you change anything in it.
+        {term:cluster} from another host before you change anything in it. If it fails there too, check the hosts, processes and logs of
+        {detail.unreached}.
       action: [{inspect: [clients, agent], of: voters}, {inspect: [host, network, process], of: voters}]
   planned-work:
     summary: A maintenance window is open for the member or the {term:cluster}.
@@ -811,42 +812,35 @@ remedies:
   unknown.resumed:
     step: "{log-tail} to see why it did not respond. Also check its host for pauses and errors (`dmesg -T`)."
     action: {inspect: [log, host]}
+  unknown.silent:
+    step: Check the host of {member} (`ping -c 3 {host}`, and `vmstat 1` there) and its process.
+    action: {inspect: [host, network, process]}
+  unknown.links:
+    step: Check the network between {detail.between} in both directions (ping, firewall rules, peer certificates).
+    action: {inspect: [network, certificates], of: detail.ends}
+  unknown.responding:
+    brief: &errors "{log-tail}, and look for errors and warnings."
+    step: [*errors, &no-reason "If the log shows no reason, check its process, disk and network."]
+    action: {inspect: log}
+    then: &anything-else {inspect: [process, disk, network]}
   unknown.not-serving:
     - if: [detail.reason=cut-off]
       step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).
       action: {inspect: [network, certificates]}
-    - if: [detail.reason=lagging]
-      step: Check the disk (`iostat -x 1 5`) and CPU load of {member} on {host}, and its bandwidth to {leader-name}.
-      action: {inspect: [disk, cpu, network]}
-    - if: [detail.reason=stalled]
-      brief: Check that the disk of {member} on {host} completes writes (`iostat -x 1 5`). If it does, check its network.
-      step: >-
-        Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`), and that {leader-name} can
-        connect to its peer port.
-      action: {inspect: [disk, network]}
-    - if: [detail.reason=starting]
-      brief: >-
-        {log-tail} to see why it does not serve.
-      step: >-
-        {member} runs, but does not serve yet. {log:error|warn|snapshot}.
-      action: {inspect: log}
     - if: [detail.reason=unhealthy, detail.error]
-      brief: >-
-        {log-tail} to see why it does not serve.
-      step: >-
-        The client check through {member} fails: "{detail.error}". {log:error|warn|timed out}.
+      brief: &not-serving "{log-tail} to see why it does not serve."
+      step: [*not-serving, 'Its client check fails: "{detail.error}".', *no-reason]
       action: {inspect: log}
-    - if: [detail.reason=unhealthy]
-      brief: >-
-        {log-tail} to see why it does not serve.
-      step: "{member} fails its own health check or accepts no new connections. {log:health|error|timed out}."
+      then: *anything-else
+    - brief: *not-serving
+      step: [*not-serving, *no-reason]
       action: {inspect: log}
-    - if: [detail.reason=no-leader]
-      brief: Check that the other {term:members} are running and can reach {member}.
-      step: "{member} is running and waits for a {term:leader}. Check that the other {term:members} are running and can reach it."
-      action: {inspect: [process, network], of: voters}
-    - step: Check that {member} is running on {host} and that its network is stable (`mtr`).
-      action: {inspect: [process, network]}
+      then: *anything-else
+  unknown.two-sides:
+    step: >-
+      Both {detail.sides} accepted writes as the {term:leader}, and neither responds. Keep the data of both. Choose the side whose writes to
+      keep, and start only that.
+    action: {run: choose-side, of: none}
   unknown.departed:
     brief: &unknown-departed-brief Run `quorumwatch status {cluster}` to see whether each {term:member} serves.
     step: "{detail.departed} is no longer in the agent's configuration. If that was intended, its conditions clear by themselves."

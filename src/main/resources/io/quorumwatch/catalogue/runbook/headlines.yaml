@@ -77,7 +77,7 @@ network-slow: the network of {subjects} {is} slow
 gossip-failing: "{subjects} {is} cut off from gossip (membership messages)"
 
 # Rows of the table of situations that state only what was observed
-situation.fenced: "{subjects} acted as a second {term:leader} and no longer responds"
+situation.fenced: "{subjects} acted as a second {term:leader} and {is} no longer responding"
 situation.network-flapping: "{subjects} {is} dropping out again and again"
 situation.member-late: "{subjects} {is} responding late or not at all"
 situation.voter-unconnected: no {term:member} is connected to the voter {detail.voter}

@@ -35,19 +35,19 @@ causes:
         step: *fence
         action: {stop: member}
   gossip-failing:
-    summary: A server is outside the gossip pool, because of its gossip key or a blocked port.
+    summary: A server is outside the gossip pool.
     when: [gossip-failing]
     proven-by: [gossip-failing]
     likelihood: likely
     explains: [member-down, client-check-failing, connectivity, leadership, progress]
     before: member-frozen
     remedy:
-      brief: Search the logs of {member} and its peers for "decrypt", which means a wrong gossip key. Otherwise check that its gossip port is open.
+      brief: "{log-tail} to see why it is outside the gossip pool."
       check: Search the logs of {member} and its peers for "decrypt". `consul members` shows what each side sees.
       step: >-
         If one has that word, correct the gossip key of {member}: a keyring file in its data directory overrides `encrypt`. Otherwise open TCP and UDP port
         8301 between it and the other servers.
-      action: {inspect: [log, network]}
+      action: {inspect: log}
       then: {repair: [configuration, network]}
   # Several faults lead to each of these.
   leaders-falling: {summary: "{member} sees leaders elected that commit nothing.", proven-by: []}

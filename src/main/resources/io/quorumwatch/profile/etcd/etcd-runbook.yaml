@@ -227,6 +227,23 @@ causes:
         Keep the data of both sides, because each can have writes that the other lacks.
       action: [{run: divert-clients, of: none}, {stop: none}]
       then: {run: backup, of: voters}
+  empty-leader:
+    summary: A member without the data has started a cluster of its own, while another running member has the data.
+    when: [empty-leader]
+    explains: [history-lost, member-down, crash-loop, connectivity, leadership, history, progress]
+    data-at-risk: true
+    before: watcher-cut-off
+    # Fencing must not wait for restart advice, so it declares no restart.
+    remedy:
+      brief: &stop-empty >-
+        Stop {member} on {host} and keep the data of every member, or, if you restored it on purpose, stop the old members.
+      step:
+        - *stop-empty
+        - &recover >-
+          Clients may have written to {member}. If its original data directory is only unmounted, put that back. Otherwise follow
+          `quorumwatch recover {cluster} --lost MEMBERS`, with every member that has lost its data.
+      action: {stop: member}
+      then: {run: backup, of: all}
   cluster-reset:
     summary: One member was restarted as a cluster of its own, as with --force-new-cluster, and the others are gone.
     proof: It restarted, lists itself as the only member, and no other member responds.
@@ -315,6 +332,16 @@ causes:
       action: {repair: clients}
 
 remedies:
+  empty-leader.stopped:
+    brief: &leave-stopped Copy the data of {member}, and do not start it as it is. The full procedure says how to continue.
+    step: ["Copy the data of {member}, and do not start it as it is.", *recover]
+    action: {run: backup}
+  split-brain.stopped:
+    brief: *leave-stopped
+    step: >-
+      Copy the data of {member}, which can have writes that the other side lacks. Keep all members of its side stopped, and replace them as
+      `quorumwatch recover {cluster} --lost MEMBERS` prints, or take them out of the agent's configuration.
+    action: {run: backup}
   database-fragmented:
     - if: [database-fragmented]
       unless: [member-down, quorum-lost, leader-absent, corruption-alarm, revision-diverged]
@@ -470,6 +497,8 @@ headlines:
   revision-diverged: the {term:members} {are} holding different data
   apply-stalled: "{subjects} {is} not applying committed entries"
   snapshot-in-transfer: "{subjects} {is} catching up from a snapshot"
+  empty-leader: "{subjects} {has} started a new {term:cluster} without the data"
+  empty-leader.stopped: "{subjects} led a new {term:cluster} without the data, and no longer responds"
   cluster-reset: "{subjects} {has} restarted as a new {term:cluster}"
   cluster-id-mismatch: "{subjects} {has} failed to join, perhaps because of another cluster id"
   entries-not-arriving: entries {are} not reaching {subjects}

@@ -154,6 +154,9 @@ signals:
   # From the probe of the peer port, which is found by the member's id.
   peer-certificate-wrong-name:
     - {metrics: [etcd_server_id], how: derived}
+  # 1 on the only voter of a new cluster, while another running member has the data.
+  alone:
+    - {metrics: [etcd_server_is_leader], how: derived, by-one-member: true}
 
 links:
   metrics: [etcd_network_active_peers]
@@ -218,6 +221,15 @@ rules:
   backend-commit-slow: {value: backend-commit-p99, above: backend-commit-seconds}
   peer-round-trip-slow: {value: peer-round-trip-p99, above: peer-round-trip-seconds}
   database-quota-low: {value: {ratio: [database-bytes, database-quota-bytes]}, above: database-share}
+  empty-leader:
+    concern: member
+    value: alone
+    above: 0
+    availability: not_ready
+    for: {page: 0s, clear-after: 5s}
+    blind-spot: none
+    summary: "{member} leads a new cluster without the data"
+    description: It is the only voter of its cluster and accepts writes, while another running member last reported over twice its revision.
   grpc-requests-failing:
     concern: member
     value: &failure-ratio {ratio: [{rate: grpc-failures, window: 5m}, {rate: grpc-requests, window: 5m}]}

@@ -7,10 +7,28 @@ causes:
     explains: [message-invalid]
     data-at-risk: true
     remedy:
-      step: >-
-        Enable the interop filter's failsafe, pause the bridge of {member} and call the chain's maintainers.
-        GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
-      action: [{run: failsafe}, {run: pause-bridge}, {escalate: member}]
+      - if: [signal.by-chains]
+        step:
+          - &chains "Is parameters.chains still right? If not, correct it and reload the agent. Continue only if it is right."
+          - &pause >-
+            Enable the interop filter's failsafe, pause the bridge of {member} and call the chain's maintainers.
+            GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
+        action: {inspect: agent}
+        then: &pause-actions [{run: failsafe}, {run: pause-bridge}, {escalate: member}]
+      - if: [signal.by-message-expiry]
+        step:
+          - &message-expiry "Is parameters.message-expiry still right? If not, correct it and reload the agent. Continue only if it is right."
+          - *pause
+        action: {inspect: agent}
+        then: *pause-actions
+      - if: [signal.by-activation-time]
+        step:
+          - &activation-time "Is parameters.activation-time still right? If not, correct it and reload the agent. Continue only if it is right."
+          - *pause
+        action: {inspect: agent}
+        then: *pause-actions
+      - step: *pause
+        action: *pause-actions
   message-undeclared:
     summary: "The inbox contract accepted a message that the transaction did not declare."
     when: [message-undeclared]
@@ -36,11 +54,31 @@ causes:
     when: [message-invalid]
     data-at-risk: true
     remedy:
-      step: >-
-        Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced.
-        GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
-      action: [{run: failsafe}, {inspect: data}]
+      - if: [signal.by-chains]
+        step:
+          - *chains
+          - &block >-
+            Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced.
+            GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
+        action: {inspect: agent}
+        then: &block-actions [{run: failsafe}, {inspect: data}]
+      - if: [signal.by-message-expiry]
+        step: [*message-expiry, *block]
+        action: {inspect: agent}
+        then: *block-actions
+      - if: [signal.by-activation-time]
+        step: [*activation-time, *block]
+        action: {inspect: agent}
+        then: *block-actions
+      - step: *block
+        action: *block-actions
 remedies:
+  message-invalid.first:
+    step: [&parameters "First check that parameters.chains lists every chain of the set.", *block]
+    action: *block-actions
+  cross-safety-violated.first:
+    step: [*parameters, *pause]
+    action: *pause-actions
   message-invalid.note: &failsafe
     step: >-
       The failsafe is `admin_setFailsafeEnabled` on each filter, and survives its restart only with --data-dir:
@@ -127,6 +165,9 @@ remedies:
 headlines:
   cross-safety-violated: the chain of {subjects} {has} marked a block with an invalid message as safe
   message-invalid: a chain {has} executed an invalid cross-chain message
+  cross-safety-violated.absent-chain: a safe block of chain {chain-id} has a message from chain {absent-chain}, which parameters.chains lacks
+  # Of several signals, the first in alphabetical order applies.
+  message-invalid.absent-chain: chain {chain-id} {has} executed a message from chain {absent-chain}, which parameters.chains lacks
   message-invalid.chain-id: chain {chain-id} {has} executed an invalid cross-chain message
   chain-stalled.chain-id: "{subjects} {has} no new blocks of chain {chain-id}"
   endpoint-inconsistent: "{subjects} {is} returning outdated blocks"

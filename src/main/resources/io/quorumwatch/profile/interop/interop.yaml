@@ -72,7 +72,13 @@ group-signals:
   finality-broken: [*rpc]
   chain-id: [*rpc]
   # Present once the chain has replaced the blocks of its latest invalid messages.
-  replaced-block: [{metrics: [rpc_answer], how: derived, by-one-member: true}]
+  replaced-block: [&occasional {metrics: [rpc_answer], how: derived, by-one-member: true}]
+  # Present while messages are invalid only by the parameter of that name.
+  by-chains: [*occasional]
+  by-message-expiry: [*occasional]
+  by-activation-time: [*occasional]
+  # The ID of a source chain that the parameter chains lacks.
+  absent-chain: [*occasional]
   rate-limited: [*rpc]
   checkpoint-failing: [*rpc]
 limits:
@@ -83,7 +89,7 @@ limits:
 conditions:
   message-invalid:
     availability: not_ready
-    summary: "{member} executed an invalid cross-chain message"
+    summary: "{member} executed a cross-chain message that fails validation"
     description: "The message failed validation on two separate fetches. The chain must replace the block that contains it."
   cross-safety-violated:
     availability: not_ready

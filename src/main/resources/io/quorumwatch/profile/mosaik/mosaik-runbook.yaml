@@ -81,8 +81,8 @@ causes:
     remedy:
       brief: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
       check: >-
-        An election normally settles within the election timeout ({parameter.election-timeout}) plus the bootstrap delay
-        ({parameter.bootstrap-delay}). Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
+        An election normally settles within the election timeout plus the bootstrap delay.
+        Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
         Raft timing. Then check the network between them for a partition.
       action: {inspect: [clock, network], of: voters}
   split-brain:
@@ -138,6 +138,16 @@ remedies:
     - if: [detail.says]
       step: On {member}, {detail.says} ({detail.expires_at}). Restart that peer, which fetches a new quote.
       action: {restart: any}
+    - if: [detail.parameter]
+      brief: >-
+        Is the parameter ticket-expiry still right? If so, {restart} before {detail.expiry}, then update ticket-expiry and reload the agent.
+        Restart no other member until it has rejoined.
+      step: >-
+        By the parameter ticket-expiry, the ticket of {member} is valid until {detail.expires_at}. If that is still right, {restart}, which
+        fetches a new quote. Then update ticket-expiry and reload the agent. Renew one member at a time, each only when the previous one is
+        bonded again: a member that gets no new quote cannot rejoin.
+      action: {restart: member}
+      then: {repair: agent}
     - brief: >-
         {restart} before {detail.expiry}, which renews its ticket. Restart no other member until it has rejoined.
       step: >-
@@ -155,6 +165,6 @@ remedies:
     action: {inspect: [relay, configuration]}
 
 headlines:
-  universe-discovery-slow: peer discovery {is} failing here and in other committees of the same network
+  universe-discovery-slow: peer discovery {is} failing
   attestation-expiring: the attestation ticket of {subjects} {is} about to expire
   attestation-expired: the attestation ticket of {subjects} {has} expired

@@ -146,8 +146,8 @@ causes:
     remedy:
       - if: [member.replica-not-streaming, healthy-majority]
         brief: &timeline-outdated-brief >-
-          Search the PostgreSQL log of {member} for "forked off". If it is there, {member} has writes that the primary lost, so copy its
-          data before any repair.
+          Read the PostgreSQL log of {member} to see why it does not stream. Copy its data before a rewind or a rebuild, which discards any
+          writes that only it has.
         backup:
           - &forked >-
             {member} is on timeline {detail.timeline}, and the primary on {detail.primary_timeline}. Search its PostgreSQL log for "forked off" and
@@ -188,6 +188,16 @@ causes:
       action: [{inspect: status, of: voters}, {start: absent}]
 
 remedies:
+  unknown.responding:
+    brief: &logs "{log-tail}, and also its PostgreSQL log."
+    step: [*logs, "If they show no reason, check its processes, disk and network."]
+    action: {inspect: log}
+    then: {inspect: [process, disk, network]}
+  split-brain.stopped:
+    step: >-
+      Make sure that PostgreSQL is down on {member}, and copy its data directory. When Patroni runs there again, it can rewind {member}, which
+      discards the writes that only it accepted.
+    action: {run: backup}
   certificate-expired.client-port:
     step: >-
       Renew the expired certificate of {member} (`ssl_cert_file`), then run `SELECT pg_reload_conf()` there. Behind PgBouncer, renew its

@@ -49,12 +49,17 @@ causes:
     explains: [clients-missing, commit-frozen, rounds]
     before: election-unsettled
     remedy:
-      - brief: Start clients or cover traffic. If enough are running, check that they reach the aggregator.
-        step: >-
-          Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS (now {parameter.min-participants}). It is part of the state
+      - unless: [detail.parameter]
+        brief: &start-clients Start clients or cover traffic. If enough are running, check that they reach the aggregator.
+        step: &more-clients >-
+          Start clients or cover traffic, or lower ZIPNET_MIN_PARTICIPANTS. It is part of the state
           machine's signature, so every server needs the same value: servers with different values do not bond, and no round finalizes until
           the last one has restarted. Restart them one at a time, each only when the previous one runs again. To count the clients,
           {metric:zipnet_client_registry_size}. If enough are running, check that they reach the aggregator.
+        action: {repair: clients, of: none}
+        then: [{repair: configuration, of: voters}, {restart: voters}]
+      - brief: [&minimum "First check that the parameter min-participants ({parameter.min-participants}) is still right.", *start-clients]
+        step: [*minimum, *more-clients]
         action: {repair: clients, of: none}
         then: [{repair: configuration, of: voters}, {restart: voters}]
       - check: Check that the clients are running and reach the aggregator. To count them, {metric:zipnet_client_registry_size}.

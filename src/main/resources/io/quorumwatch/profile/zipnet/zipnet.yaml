@@ -51,7 +51,7 @@ questions:
     also: [participants-low, participants-missing]
     at-least: {clients-registered: min-participants, round-participants: 1}
     otherwise: too few clients take part for a round
-    figures: ["{clients-registered} registered", "{expected-clients} expected", "{round-participants} in the last round", "a round needs {min-participants}"]
+    figures: ["{clients-registered} registered", "{expected-clients} expected", "{round-participants} in the last round", "min-participants is {min-participants}"]
 
 group-signals:
   # The documents spell it both ways. The Broadcasts collection has one entry for each round, but counts from the committee's
@@ -107,12 +107,6 @@ limits:
   participants-missing-share: {default: 0.5}
 
 restarts: none
-
-remedies:
-  attestation-expiring.note:
-    - if: [detail.parameter]
-      step: This time is from the parameter ticket-expiry. Once the ticket is renewed, update it and reload the agent.
-      action: {repair: agent}
 
 rules:
   participants-low:

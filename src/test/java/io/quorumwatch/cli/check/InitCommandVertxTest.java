@@ -59,7 +59,7 @@ class InitCommandVertxTest {
     void zipnetGetsTheSettingsThatTwoAlertsNeed(Vertx vertx) throws Exception {
         assertThat(cli.run("init", serve(vertx, Endpoints.only("/metrics", "mosaik-member.prom")))
                         .out())
-                .contains("#   logs:", "ticket-expiry");
+                .contains("#   logs:", "ticket-expiry", "min-participants", "round-period");
     }
 
     @Test

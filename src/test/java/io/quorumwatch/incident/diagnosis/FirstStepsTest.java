@@ -42,11 +42,7 @@ class FirstStepsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "cut-off, network between m2 and m1",
-        "lagging, bandwidth",
-        "stalled, completes writes",
-        "unhealthy, health check"
+    @CsvSource({"cut-off, network between m2 and m1", "lagging, log of m2", "stalled, log of m2", "unhealthy, log of m2"
     })
     void aMemberThatDoesNotServeGetsAStepForItsReason(String reason, String step) {
         Case.of("etcd", 3)

@@ -106,7 +106,7 @@ class ProofTest {
         netsy.fires("member-not-serving", "m2", Severity.WARNING, Map.of("reason", "unhealthy"))
                 .ranking()
                 .doesNotName(Cause.NETWORK_PARTITION)
-                .advises(Cause.UNKNOWN, "m2 fails its own health check");
+                .advises(Cause.UNKNOWN, "log of m2");
     }
 
     @Test

@@ -25,7 +25,7 @@ class RunbookWorkTest {
                 .fires("round-stall")
                 .ranking()
                 .begins("clients-absent", LIKELY)
-                .knows("clients-absent", "the client registry holds 2, a round needs 4")
+                .knows("clients-absent", "the client registry holds 2, and the parameter min-participants is 4")
                 .advises("clients-absent", "zipnet_client_registry_size")
                 .advises("clients-absent", "start clients");
     }

@@ -12,6 +12,7 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.profile.Profiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,6 +48,38 @@ class UserRunbookTest {
                 .with(List.of(ProfileFiles.read(file)))
                 .profile("mine")
                 .catalogue();
+    }
+
+    @Test
+    void aUsersUnprovenCauseIsStatedAsAGuessWithItsCheck() throws Exception {
+        String cause =
+                "causes: {leak: {summary: A cache leaks., when: [memory-high], likelihood: likely, remedy: {check: Open the heap graph.}}}";
+        Case cluster = Case.of(load(RULE + cause), 3).firesFor("m2", "memory-high");
+        IncidentSummary summary = new IncidentSummary(cluster.ledger.evaluate(cluster.now()), cluster.plan());
+
+        assertThat(summary.text()).contains("A guess: a cache leaks");
+        assertThat(summary.nextSteps()).isEqualTo("Open the heap graph.");
+    }
+
+    @Test
+    void anOverriddenTextStaysTheStepWhereTheBuiltInOneWouldGuess() throws Exception {
+        Case builtIn = Case.of(load(RULE), 3).fires("leader-churn");
+        Case overridden = Case.of(
+                        load(
+                                RULE
+                                        + "remedies: {leader-churn.first: {step: Open the disk dashboard., action: {inspect: disk}}}"),
+                        3)
+                .fires("leader-churn");
+
+        assertThat(builtIn.ledger.evaluate(builtIn.now()).situations().get(0).next())
+                .startsWith("Read the end of the log of m1");
+        assertThat(overridden
+                        .ledger
+                        .evaluate(overridden.now())
+                        .situations()
+                        .get(0)
+                        .next())
+                .isEqualTo("Open the disk dashboard.");
     }
 
     @Test

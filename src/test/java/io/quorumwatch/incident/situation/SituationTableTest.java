@@ -31,6 +31,7 @@ class SituationTableTest {
             "stop",
             "escalate",
             "run backup",
+            "run choose-side",
             "run divert-clients",
             "run pause-writes",
             "run failsafe",

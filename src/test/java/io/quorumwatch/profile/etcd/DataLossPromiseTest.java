@@ -27,6 +27,8 @@ public class DataLossPromiseTest {
 
     /** The recordings in which data was lost or differs. */
     private static final Map<String, String> REAL_LOSSES = Map.of(
+            "empty-leader",
+            "history-lost",
             "revision-divergence",
             "revision-diverged",
             "old-members-return",

@@ -1,0 +1,164 @@
+package io.quorumwatch.incident.diagnosis;
+
+import io.quorumwatch.bus.Action;
+import io.quorumwatch.bus.Action.Aspect;
+import io.quorumwatch.bus.Prose;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.LinkSource;
+import io.quorumwatch.catalogue.runbook.ActionSpec;
+import io.quorumwatch.catalogue.runbook.CauseSpec;
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.incident.diagnosis.Candidate.Basis;
+import io.quorumwatch.state.Link;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Keeps guesses out of the step of a situation. A finding keeps its remedy if it is proven, if a user wrote that, or if that checks what
+ * was seen. Otherwise the step is the host and process of each member that does not respond, or else the members' logs.
+ */
+record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
+
+    /** The checks of these causes examine the observation itself, such as the disk that a member measures as slow. */
+    private static final Set<String> OBSERVATIONS = Set.of(
+            Cause.DISK_SLOW,
+            Cause.WATCHER_CUT_OFF,
+            Cause.WRONG_PROFILE,
+            Cause.MEMBER_RESTARTED,
+            Cause.MEMBER_NEVER_JOINED,
+            Cause.MEMBER_NOT_REJOINED,
+            ClientCheckDiagnosis.FAILING,
+            "dcs-down",
+            "unmonitored-member-down");
+
+    /** These are observations only where members report their links. */
+    private static final Set<String> OF_LINKS = Set.of(
+            Cause.NETWORK_PARTITION,
+            Cause.NETWORK_SLOW,
+            Cause.LINK_CUT,
+            Cause.LINK_ONE_WAY,
+            Cause.LINK_FLAPPING,
+            Cause.ENTRIES_NOT_ARRIVING,
+            Cause.WRONG_GROUP,
+            Condition.PARTITION.key(),
+            Condition.BOND_MISSING.key(),
+            Condition.BOND_FLAPPING.key());
+
+    /** A symptom that many faults share points to none of these. */
+    private static final Set<Aspect> SUBSYSTEMS =
+            Set.of(Aspect.NETWORK, Aspect.DISK, Aspect.CPU, Aspect.CLOCK, Aspect.PROCESS);
+
+    /**
+     * Returns the finding itself, or one with the step for each member concerned.
+     *
+     * @param leaderless the running majority, if it has no leader
+     */
+    Stream<Candidate> of(Candidate finding, List<String> leaderless) {
+        if (finding.isProven()
+                || file.runbook().isCustom(finding.step().remedy())
+                || file.members().isEmpty()) {
+            return Stream.of(finding);
+        }
+        if (checksWhatWasSeen(finding)) {
+            return Stream.of(withNamedLinks(finding));
+        }
+        return concerned(finding, leaderless).stream().map(member -> withStep(finding, stepFor(member, finding)));
+    }
+
+    private boolean checksWhatWasSeen(Candidate finding) {
+        String remedy = finding.step().remedy();
+        String owner = remedy.split("\\.", 2)[0];
+        boolean aboutLinks = OF_LINKS.contains(owner)
+                || "cut-off".equals(finding.step().details().get("reason"));
+        if (aboutLinks) {
+            return LinkSource.of(file.plan().catalogue()) == LinkSource.REPORTED;
+        }
+        if (remedy.endsWith(Runbook.FIRST)) {
+            boolean symptom = file.runbook().isShared(owner) || owner.equals(Condition.MEMBER_BOOTING.key());
+            return !symptom || !onlySuspects(finding.step(), SUBSYSTEMS);
+        }
+        if (owner.equals(Cause.MEMBER_STOPPED) || owner.equals(Cause.MEMBER_FROZEN)) {
+            return members(finding.subjects()).stream().noneMatch(MemberCase::answers)
+                    && !onlySuspects(finding.step(), Set.of(Aspect.STORAGE));
+        }
+        return finding.mayAct() || OBSERVATIONS.contains(owner) || isReported(finding);
+    }
+
+    private boolean onlySuspects(Step step, Set<Aspect> subsystems) {
+        List<ActionSpec> actions = renderer.select(step).actions();
+        return actions.stream().allMatch(spec -> spec.action().kind() == Action.Kind.INSPECT)
+                && actions.stream()
+                        .flatMap(spec -> spec.action().aspects().stream())
+                        .anyMatch(subsystems::contains);
+    }
+
+    /** Whether a condition shows the fault itself, although it may not have lasted long enough to prove it. */
+    private boolean isReported(Candidate finding) {
+        CauseSpec cause = file.runbook().cause(finding.id().cause());
+        String subject = finding.id().subject();
+        return cause != null
+                && file.verdicts().symptoms().stream()
+                        .filter(verdict -> subject == null || subject.equals(verdict.subject()))
+                        .anyMatch(verdict -> cause.when().contains(verdict.condition()));
+    }
+
+    /** The first step of a condition is also that of a Prometheus alert, and so names no members. */
+    private Candidate withNamedLinks(Candidate finding) {
+        boolean general = Stream.of(Condition.PARTITION, Condition.BOND_MISSING)
+                .anyMatch(condition -> finding.step().remedy().equals(condition.key() + Runbook.FIRST));
+        List<String> ends =
+                file.state().picture(now).links().lacking().stream().sorted().toList();
+        return general && ends.size() > 1
+                ? withStep(finding, Step.of("unknown.links").with("ends", ends).with("between", Prose.list(ends)))
+                : finding;
+    }
+
+    /** The members that the finding names, unless they all serve while others fail. Without either, the leader, and last all members. */
+    private List<MemberCase> concerned(Candidate finding, List<String> leaderless) {
+        List<MemberCase> named = members(finding.subjects().flatMap(ObservedSteps::ends));
+        List<MemberCase> failing = file.committee().stream()
+                .filter(member -> member.answers() && !serves(member))
+                .toList();
+        return Stream.of(
+                        members(leaderless.stream()),
+                        named.stream()
+                                .filter(member -> !serves(member) || finding.is(Cause.MEMBER_STARVED))
+                                .toList(),
+                        failing,
+                        named,
+                        members(file.leaders().stream()),
+                        List.copyOf(file.committee()))
+                .filter(members -> !members.isEmpty())
+                .findFirst()
+                .orElseGet(() -> List.copyOf(file.members()));
+    }
+
+    private static Step stepFor(MemberCase member, Candidate finding) {
+        boolean late = finding.is(Cause.MEMBER_STARVED)
+                && member.name().equals(finding.id().subject());
+        boolean runs = member.answers() || member.look().isUnusable() || ProcessFacts.listensWithoutJoining(member);
+        return Step.of(runs && !late ? "unknown.responding" : "unknown.silent", member);
+    }
+
+    private static Candidate withStep(Candidate finding, Step step) {
+        return Candidate.observed(finding.id(), Basis.NONE, step, finding.explained());
+    }
+
+    private static Stream<String> ends(String subject) {
+        Link link = Link.parse(subject);
+        return link == null ? Stream.of(subject) : link.ends().stream();
+    }
+
+    private List<MemberCase> members(Stream<String> names) {
+        return names.flatMap(name -> Stream.ofNullable(file.member(name))).toList();
+    }
+
+    private boolean serves(MemberCase member) {
+        return file.state().serving(member.name(), now).serves();
+    }
+}
