@@ -16,7 +16,17 @@ class FleetFingerprintTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"8b6ed980", "826ebd22", "72312fcd", "0a97c88f", "cb43af44", "e58e805a", "5764e7b9", "39af69a8"})
+            strings = {
+                "8b6ed980",
+                "826ebd22",
+                "72312fcd",
+                "0a97c88f",
+                "cb43af44",
+                "e58e805a",
+                "5764e7b9",
+                "39af69a8",
+                "343d1c9e"
+            })
     void equalsThatOfTheRelease(String release) throws Exception {
         assertThat(fingerprints(release))
                 .isEqualTo(Files.readString(Released.file(release + "/fleet-fingerprints.txt"))

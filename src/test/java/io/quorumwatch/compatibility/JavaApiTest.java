@@ -39,7 +39,8 @@ class JavaApiTest {
                 "api-cb43af44.jar",
                 "api-e58e805a.jar",
                 "api-5764e7b9.jar",
-                "api-39af69a8.jar"
+                "api-39af69a8.jar",
+                "api-343d1c9e.jar"
             })
     void keepsEveryReleasedClassAndMember(String release) throws Exception {
         Options options = Options.newDefault();

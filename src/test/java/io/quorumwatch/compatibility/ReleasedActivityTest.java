@@ -118,4 +118,16 @@ class ReleasedActivityTest {
                 .extracting(member -> member.address())
                 .containsExactly("http://127.0.0.1:31110", "http://127.0.0.1:31111", "http://127.0.0.1:31112");
     }
+
+    @Test
+    void restoresTheOutageAndTheStopsThatLedToIt() throws IOException {
+        copy("343d1c9e", "history/status.json");
+        ClusterRecords records = new ClusterRecords();
+
+        new RecordFile(StateDirectories.of(journal), records).restore();
+
+        RecordView record = records.view("kv", Instant.parse("2027-01-02T07:19:00Z"));
+        assertThat(record.outages()).hasSize(1);
+        assertThat(record.events()).extracting(event -> event.member()).containsExactly("etcd-3", "etcd-2");
+    }
 }

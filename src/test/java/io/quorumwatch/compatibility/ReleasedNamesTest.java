@@ -38,7 +38,17 @@ class ReleasedNamesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"8b6ed980", "826ebd22", "72312fcd", "0a97c88f", "cb43af44", "e58e805a", "5764e7b9", "39af69a8"})
+            strings = {
+                "8b6ed980",
+                "826ebd22",
+                "72312fcd",
+                "0a97c88f",
+                "cb43af44",
+                "e58e805a",
+                "5764e7b9",
+                "39af69a8",
+                "343d1c9e"
+            })
     void keepsMetricsSignalsConditionsCausesAndLimits(String release) throws IOException {
         Set<String> missing = new TreeSet<>(Files.readAllLines(Released.file(release + "/names.txt")));
 
@@ -49,7 +59,17 @@ class ReleasedNamesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"8b6ed980", "826ebd22", "72312fcd", "0a97c88f", "cb43af44", "e58e805a", "5764e7b9", "39af69a8"})
+            strings = {
+                "8b6ed980",
+                "826ebd22",
+                "72312fcd",
+                "0a97c88f",
+                "cb43af44",
+                "e58e805a",
+                "5764e7b9",
+                "39af69a8",
+                "343d1c9e"
+            })
     void keepsDocumentedRoutesAndJsonFields(String release) throws IOException {
         Set<String> missing = api(Released.file(release + "/openapi.yaml"));
         assertThat(missing).contains("/paths//health/get");
@@ -69,7 +89,8 @@ class ReleasedNamesTest {
                 "/released/cb43af44/keys.txt",
                 "/released/e58e805a/keys.txt",
                 "/released/5764e7b9/keys.txt",
-                "/released/39af69a8/keys.txt"
+                "/released/39af69a8/keys.txt",
+                "/released/343d1c9e/keys.txt"
             },
             delimiter = '|')
     void keepsConfigurationAndProfileKeys(String file, String template, String keys) {
@@ -80,7 +101,8 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"826ebd22", "72312fcd", "0a97c88f", "cb43af44", "e58e805a", "5764e7b9", "39af69a8"})
+    @ValueSource(
+            strings = {"826ebd22", "72312fcd", "0a97c88f", "cb43af44", "e58e805a", "5764e7b9", "39af69a8", "343d1c9e"})
     void keepsChartValues(String release) throws IOException {
         Set<String> missing = valuePaths("", yaml(Released.file(release + "/chart-values.yaml")));
         assertThat(missing).contains(".guard.certManager.enabled");

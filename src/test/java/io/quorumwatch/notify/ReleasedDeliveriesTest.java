@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ReleasedDeliveriesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"cb43af44", "e58e805a", "5764e7b9", "39af69a8"})
+    @ValueSource(strings = {"cb43af44", "e58e805a", "5764e7b9", "39af69a8", "343d1c9e"})
     void anOpenOutageKeepsItsDeduplicationKey(String release, @TempDir Path journal) throws IOException {
         Files.copy(
                 Path.of("src/test/resources/released", release, "journal/deliveries.jsonl"),
