@@ -15,7 +15,6 @@ import io.quorumwatch.notify.ModelWatch.Sight;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.wiring.FleetWiring;
 import io.vertx.core.Future;
-import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,18 +40,17 @@ final class ModelAgent implements LocalMonitor {
     /** Its journal: the latest incident of each cluster. */
     private final Map<String, Incident> journal = new TreeMap<>();
 
-    private final Map<String, Outage> latestOutages = new TreeMap<>();
-    private final boolean released;
+    private final String version;
     private ManualCoordinator fleet;
     private Instant stoppedAt;
 
-    /** Creates it with an empty state directory; {@code released} makes it act as 0.8.0 does. */
-    ModelAgent(PagingWorld world, SimulatedAgent notifier, boolean released) {
+    /** Creates it with an empty state directory; with an earlier version, it sends the keys and labels of that release. */
+    ModelAgent(PagingWorld world, SimulatedAgent notifier, String version) {
         this.world = world;
         this.notifier = notifier;
-        this.released = released;
+        this.version = version;
         world.simulation.plans().forEach(plan -> plans.put(plan.watched(), plan));
-        notifier.link.resetsKeys = released;
+        notifier.link.resetsKeys = version.equals("0.8.0");
         notifier.servesLocally = this::serves;
         kill();
         loseState();
@@ -65,13 +63,12 @@ final class ModelAgent implements LocalMonitor {
             fleet = new ManualCoordinator(new FleetCoordinator(
                     world.network.join(notifier.name),
                     world.replicas,
-                    released ? "0.8.0" : "0.9.0",
+                    version,
                     this,
                     new CheckpointExchange(),
                     notifier));
             fleet.start(memories);
             notifier.gate = FleetWiring.gate(fleet.coordinator());
-            notifier.gate = released ? withoutRepeatedTriggers(notifier.gate) : notifier.gate;
         }
         notifier.start(new Remembered(stoppedAt, memories, List.of(), Untold.NOTHING), false);
         memories.forEach(this::begin);
@@ -83,15 +80,6 @@ final class ModelAgent implements LocalMonitor {
             after(world.random.nextInt(TICK_MILLIS), this::coordinate);
         }
         after(world.random.nextInt(1000), this::evaluate);
-    }
-
-    /** 0.8.0 does not repeat its triggers for other 0.8.0 agents. */
-    private static DeliveryGate withoutRepeatedTriggers(DeliveryGate gate) {
-        return (DeliveryGate) Proxy.newProxyInstance(
-                DeliveryGate.class.getClassLoader(),
-                new Class<?>[] {DeliveryGate.class},
-                (proxy, method, arguments) ->
-                        method.getName().equals("hasAgentsThatResetKeys") ? false : method.invoke(gate, arguments));
     }
 
     private ClusterMemory memory(String cluster) {
@@ -111,14 +99,8 @@ final class ModelAgent implements LocalMonitor {
 
     void loseState() {
         journal.clear();
-        latestOutages.clear();
-        // 0.8.0 resolves no key without a record, except through its reset.
-        if (released) {
-            notifier.wipe();
-            notifier.link.forgetKeys();
-        } else {
-            var unused = notifier.loseState();
-        }
+        var unused = notifier.loseState();
+        notifier.link.forgetKeys();
     }
 
     void pause(boolean paused) {
@@ -136,8 +118,11 @@ final class ModelAgent implements LocalMonitor {
         return watch == null ? !blind && !world.isDown(cluster) : watch.serves();
     }
 
+    /** As the real agent, it remembers an outage only if the latest incident has it. */
     private void begin(ClusterMemory seed) {
-        watches.put(seed.watched(), new ModelWatch(seed, latestOutages.get(seed.watched()), notifier.wall()));
+        Incident latest = journal.get(seed.watched());
+        Outage earlier = latest == null || !latest.resolved() ? null : latest.outage();
+        watches.put(seed.watched(), new ModelWatch(seed, earlier, notifier.wall()));
     }
 
     private void evaluate() {
@@ -145,9 +130,7 @@ final class ModelAgent implements LocalMonitor {
             Incident before = watch.incident();
             Sight sight = blind ? Sight.UNSEEN : world.isDown(cluster) ? Sight.DOWN : Sight.SERVING;
             boolean changed = watch.evaluate(sight, world.showsLesserPage(cluster, this), notifier.wall());
-            if (watch.outage() != null && !watch.outage().open()) {
-                latestOutages.put(cluster, watch.outage());
-            }
+
             if (fleet == null) {
                 if (!Objects.equals(before, watch.incident())) {
                     publish(watch.incident());

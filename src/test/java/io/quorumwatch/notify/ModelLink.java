@@ -13,12 +13,17 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The network between one {@link SimulatedAgent} and its receivers. A request that has left arrives, even if the agent dies. */
 final class ModelLink {
 
     static final long USUAL_MILLIS = 20;
+
+    /** The host of a receiver that refuses every connection. */
+    static final String DEAD_HOST = "dead.test";
 
     private static final long TIMEOUT_MILLIS = 10_000;
 
@@ -29,6 +34,9 @@ final class ModelLink {
 
     /** Whether all packets are dropped. */
     boolean cut;
+
+    /** Decides for each new connection whether it is reset. */
+    Predicate<ModelReceiver> resetsConnection = receiver -> false;
 
     /** Whether the agent resolves a key before its first trigger, as 0.8.0 does. */
     boolean resetsKeys;
@@ -49,13 +57,16 @@ final class ModelLink {
         knownKeys.clear();
     }
 
-    /** Whether a receiver that the agent could reach was failing to respond at or after this time. */
-    boolean hasTimedOutSince(Instant time) {
-        return respondedAgainAt.values().stream().anyMatch(time::isBefore);
+    /** Whether the agent could reach the receiver, but it was failing to respond at or after this time. */
+    boolean hasTimedOutSince(ModelReceiver receiver, Instant time) {
+        return respondedAgainAt.getOrDefault(receiver, Instant.MIN).isAfter(time);
     }
 
     Future<Response> post(Destination destination, String json) {
         ModelReceiver receiver = receiver(destination);
+        if (destination.url().getHost().equals(DEAD_HOST)) {
+            return Future.failedFuture(unreachable());
+        }
         Instant sentAt = world.time.wall();
         String reset = resetsKeys && receiver.kind == Kind.PAGERDUTY ? resetBefore(destination, json) : null;
         if (reset == null) {
@@ -76,7 +87,10 @@ final class ModelLink {
         boolean resets = event.containsKey("payload")
                 && (parts.length == 2 || channel.outage())
                 && !knownKeys.contains(key)
-                && !new Receipts(destination.receiver(), agent.gate).exist(parts[1], channel);
+                && Stream.of("page", "resolved")
+                        .map(state -> destination.receiver().id() + "/" + channel.key() + "/" + state)
+                        .allMatch(receipt ->
+                                agent.gate.lastDelivery(parts[1], receipt).equals(Instant.MIN));
         return resets
                 ? JsonObject.of("event_action", "resolve", "dedup_key", key).encode()
                 : null;
@@ -87,6 +101,7 @@ final class ModelLink {
         return exchange(
                 receiver,
                 () -> receiver.mode == ModelReceiver.Mode.DOWN
+                                || destination.url().getHost().equals(DEAD_HOST)
                         ? Future.failedFuture(unreachable())
                         : Future.succeededFuture());
     }
@@ -97,8 +112,8 @@ final class ModelLink {
 
     private <T> Future<T> exchange(ModelReceiver receiver, Supplier<Future<T>> request) {
         Promise<T> promise = Promise.promise();
-        if (cut) {
-            var unused = agent.after(TIMEOUT_MILLIS, () -> promise.fail(unreachable()));
+        if (cut || resetsConnection.test(receiver)) {
+            var unused = agent.after(cut ? TIMEOUT_MILLIS : USUAL_MILLIS, () -> promise.fail(unreachable()));
             return promise.future();
         }
         Latency drawn = latency.get();

@@ -35,7 +35,11 @@ final class ModelReceiver {
         /** A gateway responds with 503 to everything. */
         UNAVAILABLE,
         /** It accepts the message, but the response is lost. */
-        TIMES_OUT
+        TIMES_OUT,
+        /** Its URL was revoked, so it responds with 404. */
+        REVOKED,
+        /** It accepts triggers and drops them, as PagerDuty does in its own maintenance window. */
+        DROPS_TRIGGERS
     }
 
     /**
@@ -117,6 +121,12 @@ final class ModelReceiver {
         latest.clear();
     }
 
+    /** A person resolves the alert. */
+    void closeByHand(Message alert) {
+        latest.remove(alert.key());
+        observer.accept(new Message(clock.wall(), alert.cluster(), alert.key(), null, alert.json()));
+    }
+
     Transport.Response response() {
         return new Transport.Response(clock.wall().plus(dateOffset).truncatedTo(ChronoUnit.SECONDS));
     }
@@ -127,8 +137,8 @@ final class ModelReceiver {
         if (mode == Mode.DOWN) {
             return Future.failedFuture(new DeliveryFailure("connection refused", Scope.RECEIVER, Duration.ZERO));
         }
-        if (mode == Mode.UNAVAILABLE) {
-            return failure(destination, 503);
+        if (mode == Mode.UNAVAILABLE || mode == Mode.REVOKED) {
+            return failure(destination, mode == Mode.REVOKED ? 404 : 503);
         }
         List<Message> parsed = kind == Kind.ALERTMANAGER
                 ? new JsonArray(body)
@@ -143,13 +153,24 @@ final class ModelReceiver {
             }
         }
         for (Message each : parsed) {
+            if ((mode == Mode.DROPS_TRIGGERS && each.severity() != null) || isEndInTheFuture(each)) {
+                continue;
+            }
             latest.put(each.key(), each);
             messages.add(each);
             observer.accept(each);
         }
-        return mode == Mode.WORKS
+        return mode != Mode.TIMES_OUT
                 ? Future.succeededFuture()
                 : Future.failedFuture(new DeliveryFailure("no response", Scope.UNCERTAIN, Duration.ZERO));
+    }
+
+    /** Alertmanager keeps the later of two ends that have not passed yet, which is the expiry of the firing alert. */
+    private boolean isEndInTheFuture(Message alert) {
+        return kind == Kind.ALERTMANAGER
+                && alert.severity() != null
+                && latest.containsKey(alert.key())
+                && !alert.json().getJsonObject("annotations").containsKey("unresolved");
     }
 
     private static Future<Void> failure(Destination destination, int status) {

@@ -190,10 +190,6 @@ final class ModelWatch {
         return incident;
     }
 
-    Outage outage() {
-        return outage;
-    }
-
     boolean serves() {
         return scrapedAt != null && sight == Sight.SERVING;
     }

@@ -18,14 +18,15 @@ final class OnCallPerson {
     /** One notification that reached the person. */
     record Page(Instant at, String cluster, boolean outage) {}
 
-    static final Duration GROUP_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration GROUP_INTERVAL = Duration.ofSeconds(20);
+    private static final Duration OUTAGE_GROUP_INTERVAL = Duration.ofMinutes(5);
 
     private static final Duration GROUP_WAIT = Duration.ofSeconds(5);
 
-    /** An aggregation group of Alertmanager, with its entry in the notification log. */
+    /** An aggregation group of Alertmanager. It holds an alert until the first flush after its end. */
     private static final class Group {
+        final Map<String, Message> alerts = new HashMap<>();
         Instant flushAt;
-        Set<String> notified = Set.of();
 
         Group(Instant flushAt) {
             this.flushAt = flushAt;
@@ -39,6 +40,9 @@ final class OnCallPerson {
     private final Set<String> acknowledged = new HashSet<>();
     private final List<Set<Map.Entry<String, Object>>> silences = new ArrayList<>();
     private final Map<List<String>, Group> groups = new HashMap<>();
+
+    /** The firing alerts of each group's latest notification. An entry outlives its group. */
+    private final Map<List<String>, Set<String>> notificationLog = new HashMap<>();
 
     OnCallPerson(Simulation world) {
         alertmanager = world.alertmanager;
@@ -73,28 +77,40 @@ final class OnCallPerson {
         }
     }
 
-    /** Flushes the groups of the manual's route that are due. A group notifies only of label sets that it has not sent yet. */
+    /** Flushes the groups of the manual's route that are due. */
     void tick(Instant now) {
-        Map<List<String>, Set<String>> firing = alertmanager.open().stream()
-                .filter(alert -> alert.severity().pages() && !isSilenced(alert))
-                .collect(Collectors.groupingBy(
-                        OnCallPerson::groupOf, Collectors.mapping(Message::key, Collectors.toSet())));
-        firing.keySet().forEach(key -> groups.computeIfAbsent(key, same -> new Group(now.plus(GROUP_WAIT))));
-        for (List<String> key : List.copyOf(groups.keySet())) {
-            Group group = groups.get(key);
-            if (now.isBefore(group.flushAt)) {
-                continue;
-            }
-            Set<String> alerts = firing.getOrDefault(key, Set.of());
-            if (!group.notified.containsAll(alerts)) {
-                byAlertmanager.add(new Page(now, key.get(0), !key.get(2).isEmpty()));
-                group.notified = alerts;
-            }
-            group.flushAt = now.plus(GROUP_INTERVAL);
-            if (alerts.isEmpty()) {
-                groups.remove(key);
+        Set<String> firing = new HashSet<>();
+        for (Message alert : alertmanager.open()) {
+            if (alert.severity().pages()) {
+                firing.add(alert.key());
+                groups.computeIfAbsent(groupOf(alert), same -> new Group(now.plus(GROUP_WAIT)))
+                        .alerts
+                        .put(alert.key(), alert);
             }
         }
+        groups.forEach((key, group) -> {
+            if (!now.isBefore(group.flushAt)) {
+                flush(key, group, firing, now);
+            }
+        });
+        groups.values().removeIf(group -> group.alerts.isEmpty());
+    }
+
+    /** A group notifies of the label sets that its log entry lacks. A silenced alert changes no entry, not even when it resolves. */
+    private void flush(List<String> key, Group group, Set<String> firing, Instant now) {
+        List<Message> audible = group.alerts.values().stream()
+                .filter(alert -> !isSilenced(alert))
+                .toList();
+        if (!audible.isEmpty()) {
+            Set<String> alerts =
+                    audible.stream().map(Message::key).filter(firing::contains).collect(Collectors.toSet());
+            if (!notificationLog.getOrDefault(key, Set.of()).containsAll(alerts)) {
+                byAlertmanager.add(new Page(now, key.get(0), !key.get(2).isEmpty()));
+            }
+            notificationLog.put(key, alerts);
+        }
+        group.alerts.keySet().retainAll(firing);
+        group.flushAt = now.plus(key.get(3).isEmpty() ? GROUP_INTERVAL : OUTAGE_GROUP_INTERVAL);
     }
 
     private static List<String> groupOf(Message alert) {
@@ -103,6 +119,9 @@ final class OnCallPerson {
                 alert.cluster(),
                 labels.getString("audience"),
                 labels.getString("outage", ""),
-                labels.getString("outage_start", ""));
+                labels.getString("outage_start", ""),
+                labels.containsKey("outage_start")
+                        ? labels.getString("severity") + labels.getString("fault_start", "")
+                        : "");
     }
 }

@@ -3,7 +3,8 @@ package io.quorumwatch.notify;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.OnCallPerson.Page;
-import java.time.Duration;
+import io.quorumwatch.notify.PagingWorld.Fault;
+import io.quorumwatch.notify.PagingWorld.FaultKind;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,24 +19,12 @@ final class PagingPromises {
     /** A scrape, the fleet's exchange, the clocks' difference and the time after which a delivery is late. */
     private static final int NOTICE_SECONDS = 6;
 
-    /** How long Alertmanager keeps an alert that is not sent again. */
-    private static final Duration ALERT_LIFETIME = Duration.ofMinutes(4);
-
-    /** What one fault's circumstances allow. The manual's page on receivers lists these. */
-    enum Allowance {
-        /** PagerDuty may add the outage to an alert from before all state was lost. */
-        MERGED_WITH_OLD_ALERT,
-        /** A silence covers the outage, because its alert has the labels of the silenced one. */
-        SILENCED,
-        /** Agents that do not coordinate may each wake the person. */
-        DUPLICATE
-    }
+    /** A request of an agent that has died arrives within this time. */
+    private static final int IN_FLIGHT_SECONDS = 10;
 
     private final PagingWorld world;
     private final Simulation receivers;
     private final Map<ModelReceiver, Set<String>> openPages = new HashMap<>();
-
-    private final Set<String> everReceived = new HashSet<>();
 
     PagingPromises(PagingWorld world) {
         this.world = world;
@@ -48,70 +37,75 @@ final class PagingPromises {
 
     /** No alert begins to page for a fault that had ended before its request was sent, unless it reports repeated outages. */
     private void checkOpening(ModelReceiver receiver, Message message) {
-        // The end of an alert that Alertmanager already has can lie a moment ahead by its clock, and notifies nobody.
-        boolean ends = !everReceived.add(message.key())
-                && receiver.equals(receivers.alertmanager)
-                && !message.json().getJsonObject("annotations").containsKey("unresolved");
-        if (ends || message.severity() == null || !message.severity().pages()) {
+        if (message.severity() == null || !message.severity().pages()) {
             openPages.get(receiver).remove(message.key());
             return;
         }
-        Instant known = receiver.sentAt.minusSeconds(NOTICE_SECONDS);
         if (!openPages.get(receiver).add(message.key())) {
             return;
         }
-        List<PagingWorld.Fault> faults = world.faults.stream()
-                .filter(each -> each.cluster().equals(message.cluster()))
-                .toList();
-        boolean present = message.cluster().equals(ClusterConfig.AGENT)
-                ? world.agents.stream().anyMatch(agent -> agent.notifier.link.hasTimedOutSince(known))
-                : faults.stream().anyMatch(each -> each.until().isAfter(known));
-        boolean repeated = faults.stream().filter(PagingWorld.Fault::outage).count() > 1;
-        check(present || repeated, message.cluster(), receiver.kind + " paged for a fault that had ended");
+        Instant known = receiver.sentAt.minusSeconds(NOTICE_SECONDS);
+        String cluster = message.cluster();
+        if (cluster.equals(ClusterConfig.AGENT)) {
+            check(
+                    hasPagerFailedSince(known),
+                    cluster,
+                    receiver.kind + " paged about the agent while both pagers worked");
+            return;
+        }
+        boolean present = faults(cluster).anyMatch(each -> each.until().isAfter(known));
+        boolean repeated = (receiver.equals(receivers.slack) || isOutage(message))
+                && faults(cluster)
+                                .filter(each -> each.kind() == FaultKind.OUTAGE)
+                                .count()
+                        > 1;
+        check(present || repeated, cluster, receiver.kind + " paged for a fault that had ended");
     }
 
-    /** The outage is open at every receiver, and has woken the person once through each pager. */
-    void checkLastingOutage(String cluster, Instant since, Set<Allowance> allowed) {
-        for (ModelReceiver receiver : List.of(receivers.pagerDuty, receivers.alertmanager, receivers.slack)) {
-            boolean open =
-                    pages(receiver, cluster).anyMatch(each -> receiver.equals(receivers.slack) || isOutage(each));
-            check(open, cluster, "the outage is not open at " + receiver.kind);
-        }
-        long byPagerDuty = wakeUps(world.person.byPagerDuty, cluster, since);
-        long byAlertmanager = wakeUps(world.person.byAlertmanager, cluster, since);
-        check(byPagerDuty > 0 || allowed.contains(Allowance.MERGED_WITH_OLD_ALERT), cluster, "PagerDuty woke nobody");
-        check(
-                byAlertmanager > 0 || allowed.contains(Allowance.SILENCED) || followsForgottenOutage(cluster, since),
-                cluster,
-                "Alertmanager woke nobody");
-        checkWokenAtMostOnce(cluster, since, allowed);
+    /** Nothing covers PagerDuty or the last Alertmanager, so only their failure is a page. */
+    private boolean hasPagerFailedSince(Instant time) {
+        return Stream.of(receivers.pagerDuty, receivers.alertmanager)
+                .anyMatch(pager -> world.dead.contains(pager)
+                        || receivers.agents.stream().anyMatch(agent -> agent.link.hasTimedOutSince(pager, time)));
     }
 
     /**
-     * Whether the agents have forgotten an outage that Alertmanager may still remember. The new alert has the labels of the old one, and
-     * counts as sent until the old one has expired and its group has been flushed.
+     * The outage is open at every working receiver, and has woken the person through each working pager. Every wake-up for the cluster
+     * counts towards the limit, under any key.
      */
-    private boolean followsForgottenOutage(String cluster, Instant since) {
-        Instant lostAt = world.stateLostAt;
-        Duration remembered = ALERT_LIFETIME.plus(world.layout.clockAhead()).plus(OnCallPerson.GROUP_INTERVAL);
-        return since.isBefore(lostAt.plus(remembered))
-                && world.faults.stream()
-                        .filter(each -> each.outage() && each.cluster().equals(cluster))
-                        .anyMatch(each -> each.from().isBefore(since)
-                                && each.from().isBefore(lostAt)
-                                && each.until().isAfter(lostAt.minus(OnCallPerson.GROUP_INTERVAL)));
-    }
-
-    void checkWokenAtMostOnce(String cluster, Instant since, Set<Allowance> allowed) {
-        if (!allowed.contains(Allowance.DUPLICATE)) {
-            check(wakeUps(world.person.byPagerDuty, cluster, since) <= 1, cluster, "PagerDuty woke twice");
-            check(wakeUps(world.person.byAlertmanager, cluster, since) <= 1, cluster, "Alertmanager woke twice");
+    void checkLastingOutage(String cluster, Instant since, int maxWakeUps) {
+        // An older agent reuses keys and labels, so a receiver's memory of an earlier alert can cover the outage.
+        boolean mayBeCovered = world.layout.releasedPeer() && faults(cluster).count() > 1;
+        for (ModelReceiver receiver : world.working()) {
+            boolean chat = receiver.equals(receivers.slack);
+            check(
+                    pages(receiver, cluster).anyMatch(each -> chat || isOutage(each)),
+                    cluster,
+                    "the outage is not open at " + receiver.kind);
+            if (!chat) {
+                List<Page> wakeUps = wakeUps(receiver, cluster, since);
+                check(mayBeCovered || wakeUps.stream().anyMatch(Page::outage), cluster, receiver.kind + " woke nobody");
+                check(wakeUps.size() <= maxWakeUps, cluster, receiver.kind + " woke " + wakeUps.size() + " times");
+            }
         }
     }
 
-    void checkLastingLesserPage(String cluster) {
-        for (ModelReceiver receiver : List.of(receivers.pagerDuty, receivers.alertmanager, receivers.slack)) {
+    /** A lesser page keeps its key, so it wakes the person unless PagerDuty still has the previous one open. */
+    void checkLastingLesserPage(String cluster, Instant since) {
+
+        for (ModelReceiver receiver : world.working()) {
             check(pages(receiver, cluster).findAny().isPresent(), cluster, "the page is not open at " + receiver.kind);
+        }
+
+        boolean wasOpen = receivers.pagerDuty.messages.stream()
+                .filter(each -> each.cluster().equals(cluster)
+                        && !isOutage(each)
+                        && each.at().isBefore(since))
+                .reduce((earlier, later) -> later)
+                .filter(each -> each.severity() != null)
+                .isPresent();
+        if (!world.dead.contains(receivers.pagerDuty) && !wasOpen) {
+            check(!wakeUps(receivers.pagerDuty, cluster, since).isEmpty(), cluster, "the page woke nobody");
         }
     }
 
@@ -119,26 +113,29 @@ final class PagingPromises {
     void checkReportedInChat(String cluster, Instant since) {
         boolean reported = receivers.slack.messages.stream()
                 .anyMatch(each -> each.cluster().equals(cluster) && each.at().isAfter(since));
-        check(reported, cluster, "chat never heard of the outage");
+        check(reported || world.dead.contains(receivers.slack), cluster, "chat never heard of the outage");
     }
 
-    /** After lost state, only the outage's alert at PagerDuty is closed for sure. */
-    void checkResolved(String cluster, boolean stateWasLost) {
-        check(
-                pages(receivers.pagerDuty, cluster)
-                        .noneMatch(each -> !stateWasLost || each.key().endsWith("/outage")),
-                cluster,
-                "an alert stays open at PagerDuty");
-        if (!stateWasLost) {
+    /** Only an alert from before the state was lost may stay open. */
+    void checkResolved(String cluster) {
+        Instant forgottenUntil = world.stateLostAt.plusSeconds(IN_FLIGHT_SECONDS);
+        for (ModelReceiver pager : List.of(receivers.pagerDuty, receivers.alertmanager)) {
             check(
-                    pages(receivers.alertmanager, cluster).findAny().isEmpty(),
+                    pages(pager, cluster).allMatch(each -> each.at().isBefore(forgottenUntil)),
                     cluster,
-                    "an alert stays open at Alertmanager");
+                    "an alert stays open at " + pager.kind);
         }
     }
 
-    boolean hasOpenOutageAtPagerDuty(String cluster) {
-        return pages(receivers.pagerDuty, cluster).anyMatch(PagingPromises::isOutage);
+    private Stream<Fault> faults(String cluster) {
+        return world.faults.stream().filter(each -> each.cluster().equals(cluster));
+    }
+
+    private List<Page> wakeUps(ModelReceiver pager, String cluster, Instant since) {
+        List<Page> all = pager.equals(receivers.pagerDuty) ? world.person.byPagerDuty : world.person.byAlertmanager;
+        return all.stream()
+                .filter(page -> page.cluster().equals(cluster) && page.at().isAfter(since))
+                .toList();
     }
 
     private static boolean isOutage(Message alert) {
@@ -149,14 +146,6 @@ final class PagingPromises {
         return receiver.open().stream()
                 .filter(each ->
                         each.cluster().equals(cluster) && each.severity().pages());
-    }
-
-    private static long wakeUps(List<Page> pages, String cluster, Instant since) {
-        return pages.stream()
-                .filter(page -> page.outage()
-                        && page.cluster().equals(cluster)
-                        && page.at().isAfter(since))
-                .count();
     }
 
     private void check(boolean kept, String cluster, String broken) {

@@ -1,11 +1,11 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.notify.ModelLink.Latency;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +16,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Clusters, agents, their networks and clocks, the receivers and the person on call, all drawn from one seed and run in virtual time.
@@ -52,15 +53,16 @@ final class PagingWorld {
         boolean independent() {
             return agents > 1 && !fleet;
         }
+    }
 
-        /** By how much the latest clock that an agent can read is ahead of Alertmanager's. */
-        Duration clockAhead() {
-            return Collections.max(List.of(Duration.ZERO, clockOffset, dateOffset));
-        }
+    enum FaultKind {
+        OUTAGE,
+        LOST_SIGHT,
+        LESSER_PAGE
     }
 
     /** A fault of one cluster, from its start until its end, which is {@link Instant#MAX} while it lasts. */
-    record Fault(String cluster, boolean outage, Instant from, Instant until) {}
+    record Fault(String cluster, FaultKind kind, Instant from, Instant until) {}
 
     final Random random;
     final Layout layout;
@@ -74,6 +76,12 @@ final class PagingWorld {
 
     /** When state was last lost that no other agent had. */
     Instant stateLostAt = Instant.EPOCH;
+
+    /** The receivers that accept nothing for the whole run. */
+    final Set<ModelReceiver> dead = new HashSet<>();
+
+    /** The receivers to which some connections fail for the whole run. */
+    final Set<ModelReceiver> unreliable = new HashSet<>();
 
     private final Set<String> down = new HashSet<>();
     private final Set<String> lesser = new HashSet<>();
@@ -94,19 +102,20 @@ final class PagingWorld {
         replicas = 1 + random.nextInt(2);
         person = new OnCallPerson(simulation);
         int released = layout.releasedPeer() ? random.nextInt(layout.agents()) : -1;
+        String release = random.nextBoolean() ? "0.8.0" : "0.9.0";
         agents = IntStream.range(0, layout.agents())
-                .mapToObj(i -> newAgent(simulation.agents.get(i), i == released))
+                .mapToObj(i -> newAgent(simulation.agents.get(i), i == released ? release : "0.10.0"))
                 .toList();
         agents.forEach(ModelAgent::start);
-        note(layout + ", " + replicas + " replicas" + (released < 0 ? "" : ", a" + released + " is 0.8.0"));
+        note(layout + ", " + replicas + " replicas" + (released < 0 ? "" : ", a" + released + " is " + release));
     }
 
     /** The agents of a fleet keep their clocks within two seconds of each other. Of independent ones, any may be wrong. */
-    private ModelAgent newAgent(SimulatedAgent notifier, boolean released) {
+    private ModelAgent newAgent(SimulatedAgent notifier, String version) {
         Duration offset = layout.independent() && random.nextBoolean() ? Duration.ZERO : layout.clockOffset();
         notifier.clockOffset = offset.plusMillis(random.nextInt(2000) - 1000L);
         notifier.link.latency = this::drawLatency;
-        return new ModelAgent(this, notifier, released);
+        return new ModelAgent(this, notifier, version);
     }
 
     /** Most requests take nearly the longest time. With 10 s, one in ten times out, although it arrives. */
@@ -114,6 +123,39 @@ final class PagingWorld {
         int max = layout.maxLatencyMillis();
         int roundTrip = Math.min(max, 1 + random.nextInt(max) / 2 + max * (random.nextInt(4) == 0 ? 0 : 57) / 100);
         return new Latency(random.nextInt(roundTrip), roundTrip);
+    }
+
+    void breakReceiver(ModelReceiver receiver) {
+        note(receiver.kind + " is dead");
+        dead.add(receiver);
+        receiver.mode = receiver.equals(simulation.slack) ? ModelReceiver.Mode.REVOKED : ModelReceiver.Mode.DOWN;
+    }
+
+    void addDeadAlertmanager() {
+        note("a second Alertmanager is dead");
+        ReceiverConfig replica =
+                ReceiverConfig.of(ReceiverConfig.Kind.ALERTMANAGER, "http://" + ModelLink.DEAD_HOST, null);
+        simulation.configure(Stream.concat(simulation.settings().receivers().stream(), Stream.of(replica))
+                .toArray(ReceiverConfig[]::new));
+    }
+
+    /** Resets the first {@code failing} of every {@code period} connections of each agent to these receivers. */
+    void resetConnections(List<ModelReceiver> receivers, int failing, int period) {
+        note(failing + " of " + period + " connections fail to "
+                + receivers.stream().map(each -> each.kind).toList());
+        unreliable.addAll(receivers);
+        for (SimulatedAgent agent : simulation.agents) {
+            Map<ModelReceiver, Integer> connections = new HashMap<>();
+            agent.link.resetsConnection = receiver -> receivers.contains(receiver)
+                    && (connections.merge(receiver, 1, Integer::sum) - 1) % period < failing;
+        }
+    }
+
+    /** The receivers that accept messages, at least on some connections. */
+    List<ModelReceiver> working() {
+        return Stream.of(simulation.pagerDuty, simulation.alertmanager, simulation.slack)
+                .filter(each -> !dead.contains(each))
+                .toList();
     }
 
     boolean isDown(String cluster) {
@@ -127,7 +169,7 @@ final class PagingWorld {
     void beginOutage(List<String> failing) {
         note("outage of " + failing);
         down.addAll(failing);
-        failing.forEach(each -> faults.add(new Fault(each, true, now(), Instant.MAX)));
+        failing.forEach(each -> faults.add(new Fault(each, FaultKind.OUTAGE, now(), Instant.MAX)));
     }
 
     /** Begins a fault that pages while the cluster serves, and that only these agents can see. */
@@ -135,25 +177,29 @@ final class PagingWorld {
         note("lesser page of " + failing + ", seen by " + seenBy);
         lesser.addAll(failing);
         witnesses = seenBy;
-        failing.forEach(each -> faults.add(new Fault(each, false, now(), Instant.MAX)));
+        failing.forEach(each -> faults.add(new Fault(each, FaultKind.LESSER_PAGE, now(), Instant.MAX)));
     }
 
     /** Records that some agents will not see the clusters for a while, which pages like an outage. */
     void loseSight(int fromSeconds, int untilSeconds) {
-        clusters.forEach(each ->
-                faults.add(new Fault(each, true, now().plusSeconds(fromSeconds), now().plusSeconds(untilSeconds))));
+        clusters.forEach(each -> faults.add(new Fault(
+                each, FaultKind.LOST_SIGHT, now().plusSeconds(fromSeconds), now().plusSeconds(untilSeconds))));
     }
 
-    boolean hasLostState() {
-        return !stateLostAt.equals(Instant.EPOCH);
+    /** These agents cannot reach the clusters until the repair, but can still notify. */
+    void blind(List<ModelAgent> blinded) {
+        note(blinded + " cannot see the clusters");
+        blinded.forEach(agent -> agent.blind = true);
+        clusters.forEach(each -> faults.add(new Fault(each, FaultKind.LOST_SIGHT, now(), Instant.MAX)));
     }
 
     void repair() {
         note("repair");
+        agents.forEach(agent -> agent.blind = false);
         down.clear();
         lesser.clear();
         faults.replaceAll(each -> new Fault(
-                each.cluster(), each.outage(), each.from(), each.until().equals(Instant.MAX) ? now() : each.until()));
+                each.cluster(), each.kind(), each.from(), each.until().equals(Instant.MAX) ? now() : each.until()));
     }
 
     void run(int seconds) {

@@ -1,10 +1,8 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.PagingPromises.Allowance;
 import io.quorumwatch.notify.PagingWorld.Layout;
 import io.quorumwatch.testing.Seeds;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -29,6 +27,11 @@ class PagingWorldTest {
         ONE_CUT_FROM_RECEIVERS,
         ALL_CUT_FROM_RECEIVERS,
         ONE_ISOLATED,
+        /** One agent has paged because it cannot see the clusters, and stays blind in the outage. */
+        ONE_BLIND,
+        /** The outage takes the clusters' hosts, so no agent can prove it. */
+        ALL_BLIND,
+        TRIGGERS_DROPPED,
         PAUSED,
         RESTARTED,
         REPLACED
@@ -36,17 +39,20 @@ class PagingWorldTest {
 
     private static final int MAX_DISTURBANCE_SECONDS = 130;
 
-    /** Two minutes of service, and some requests. */
-    private static final int CLEAN_UP_SECONDS = 130;
+    private static final int REPEAT_SECONDS = 300;
+
+    /** It draws a fleet with more than 20 clusters. */
+    private static final int LARGE_FLEET = 55;
 
     private Random random;
     private PagingWorld world;
     private PagingPromises promises;
-    private boolean alertsAreUnrecorded;
 
     static IntStream seeds() {
         String chosen = System.getProperty("seed");
-        return chosen == null ? Seeds.first(6) : Stream.of(chosen.split(",")).mapToInt(Integer::parseInt);
+        return chosen == null
+                ? IntStream.concat(Seeds.first(8), IntStream.of(LARGE_FLEET)).distinct()
+                : Stream.of(chosen.split(",")).mapToInt(Integer::parseInt);
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -54,6 +60,7 @@ class PagingWorldTest {
     void thePromisesHold(int seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
         begin(Layout.draw(random));
+        drawReceiverFault();
         world.run(5 + random.nextInt(200));
         for (int episode = 0; episode < 2; episode++) {
             List<String> failing = random.nextBoolean() ? world.clusters : List.of(pick(world.clusters));
@@ -67,9 +74,13 @@ class PagingWorldTest {
                 allAgentsLoseTheirState();
             }
             world.run(random.nextBoolean() ? 25 + random.nextInt(20) : settlingSeconds());
+            if (random.nextBoolean()) {
+                world.note("the silences run out");
+                world.person.expireSilences();
+            }
         }
-        world.run(settlingSeconds() + cleanUpSeconds());
-        world.clusters.forEach(cluster -> promises.checkResolved(cluster, world.hasLostState()));
+        world.run(2 * settlingSeconds());
+        world.clusters.forEach(promises::checkResolved);
     }
 
     private void begin(Layout layout) {
@@ -77,57 +88,81 @@ class PagingWorldTest {
         promises = new PagingPromises(world);
     }
 
+    /** Half of the worlds have one fault of their receivers for the whole run. */
+    private void drawReceiverFault() {
+        switch (random.nextInt(8)) {
+            case 0 -> world.breakReceiver(pick(world.working()));
+            case 1 -> world.addDeadAlertmanager();
+            case 2, 3 -> {
+                int failing = 1 + random.nextInt(2);
+                world.resetConnections(
+                        random.nextBoolean() ? world.working() : List.of(pick(world.working())),
+                        failing,
+                        failing + 1 + random.nextInt(2));
+            }
+            default -> {}
+        }
+    }
+
     private void lastingOutage(List<String> failing, Disturbance disturbance) {
-        Set<Allowance> allowed = EnumSet.noneOf(Allowance.class);
         if (random.nextInt(3) == 0) {
-            lesserPage(failing, allowed);
-        }
-        if (alertsAreUnrecorded) {
-            allowed.add(Allowance.MERGED_WITH_OLD_ALERT);
-            allowed.add(Allowance.SILENCED);
-        }
-        // The replacement does not know of the resolutions that still waited for their turn.
-        if (disturbance == Disturbance.REPLACED
-                && world.agents.size() == 1
-                && failing.stream().anyMatch(promises::hasOpenOutageAtPagerDuty)) {
-            allowed.add(Allowance.MERGED_WITH_OLD_ALERT);
-        }
-        if (mayWakeTwice(failing, disturbance)) {
-            allowed.add(Allowance.DUPLICATE);
+            lesserPage(failing);
         }
         disturb(disturbance);
         world.run(random.nextInt(20));
         Instant since = world.now();
         world.beginOutage(failing);
-        world.run(settlingSeconds() + (disturbance == Disturbance.NONE ? 0 : MAX_DISTURBANCE_SECONDS));
-        failing.forEach(cluster -> promises.checkLastingOutage(cluster, since, allowed));
-        world.person.expireSilences();
+        if (disturbance == Disturbance.ALL_BLIND) {
+            world.blind(world.agents);
+        } else if (disturbance == Disturbance.ONE_BLIND && world.agents.size() == 1) {
+            // Nobody else could see the outage.
+            world.agents.get(0).blind = false;
+        }
+        world.run(settlingSeconds()
+                + (disturbance == Disturbance.NONE ? 0 : MAX_DISTURBANCE_SECONDS)
+                + (disturbance == Disturbance.TRIGGERS_DROPPED ? REPEAT_SECONDS : 0));
+        failing.forEach(cluster -> promises.checkLastingOutage(cluster, since, maxWakeUps(disturbance)));
+        if (random.nextBoolean()) {
+            silencePages();
+        }
     }
 
-    /** The exceptions to "one outage wakes a person once". */
-    private boolean mayWakeTwice(List<String> failing, Disturbance disturbance) {
-        boolean followsAnother =
-                world.faults.stream().anyMatch(each -> each.outage() && failing.contains(each.cluster()));
-        return world.layout.releasedPeer()
-                || disturbance == Disturbance.ONE_ISOLATED
-                || (followsAnother
-                        && !world.layout.fleet()
-                        && (world.layout.independent() || disturbance == Disturbance.REPLACED));
+    /** One outage wakes a person once, with the exceptions that the manual lists under "When one outage pages twice". */
+    private int maxWakeUps(Disturbance disturbance) {
+        Layout layout = world.layout;
+        int wakeUps = layout.independent() ? layout.agents() : 1;
+        wakeUps += layout.releasedPeer() ? 1 : 0;
+        return wakeUps
+                + switch (disturbance) {
+                    // The isolated agent pages for itself, and again when it sees that the cluster is down.
+                    case ONE_ISOLATED -> 2;
+                    case REPLACED -> layout.fleet() ? 0 : 1;
+                    default -> 0;
+                };
     }
 
     /** In a fleet, only the agents that watch a cluster can see its fault, so one witness may have nothing to report. */
-    private void lesserPage(List<String> failing, Set<Allowance> allowed) {
+    private void lesserPage(List<String> failing) {
         boolean seenByAll = random.nextBoolean();
+        Instant since = world.now();
         world.beginLesserPage(failing, seenByAll ? world.agents : List.of(pick(world.agents)));
-        world.run(settlingSeconds() + cleanUpSeconds());
-        alertsAreUnrecorded = false;
+        world.run(settlingSeconds());
         if (seenByAll || !world.layout.fleet()) {
-            failing.forEach(promises::checkLastingLesserPage);
+            failing.forEach(cluster -> promises.checkLastingLesserPage(cluster, since));
         }
+        silencePages();
+    }
+
+    private void silencePages() {
         world.note("the person silences every page");
         world.person.silencePages();
-        if (world.layout.releasedPeer()) {
-            allowed.add(Allowance.SILENCED);
+    }
+
+    private void dropTriggersFor(int seconds) {
+        ModelReceiver pagerDuty = world.simulation.pagerDuty;
+        if (!world.dead.contains(pagerDuty)) {
+            pagerDuty.mode = ModelReceiver.Mode.DROPS_TRIGGERS;
+            world.after(seconds, "PagerDuty stops dropping triggers", () -> pagerDuty.mode = ModelReceiver.Mode.WORKS);
         }
     }
 
@@ -158,11 +193,6 @@ class PagingWorldTest {
         world.agents.forEach(ModelAgent::loseState);
         world.agents.forEach(ModelAgent::start);
         world.stateLostAt = world.now();
-        alertsAreUnrecorded = true;
-        if (random.nextBoolean()) {
-            world.run(settlingSeconds() + cleanUpSeconds());
-            alertsAreUnrecorded = false;
-        }
     }
 
     private void disturb(Disturbance disturbance) {
@@ -170,10 +200,16 @@ class PagingWorldTest {
         int start = random.nextInt(40);
         int seconds = 5 + random.nextInt(MAX_DISTURBANCE_SECONDS - 50);
         switch (disturbance) {
-            case NONE -> {}
+            case NONE, ALL_BLIND -> {}
             case ONE_CUT_FROM_RECEIVERS -> cut(List.of(agent), start, seconds, false);
             case ALL_CUT_FROM_RECEIVERS -> cut(world.agents, start, seconds, false);
             case ONE_ISOLATED -> cut(List.of(agent), start, seconds, true);
+            case ONE_BLIND -> {
+                world.blind(List.of(agent));
+
+                world.run(ModelWatch.UNSEEN_PENDING_SECONDS + settlingSeconds());
+            }
+            case TRIGGERS_DROPPED -> dropTriggersFor(start + seconds);
             case PAUSED -> {
                 world.after(start, agent + " is paused", () -> agent.pause(true));
                 world.after(start + seconds, agent + " resumes", () -> agent.pause(false));
@@ -215,13 +251,10 @@ class PagingWorldTest {
         }
     }
 
-    /** Enough for a standby's wait, the repetition for a 0.8.0 agent and four requests for each cluster. */
+    /** Enough for a standby's wait, the first repeat and four requests for each cluster, with the retries of failed connections. */
     private int settlingSeconds() {
-        return 150 + world.clusters.size() * 4 * (1 + world.layout.maxLatencyMillis() / 1000);
-    }
-
-    private int cleanUpSeconds() {
-        return CLEAN_UP_SECONDS + world.clusters.size() * (3 + world.layout.maxLatencyMillis() / 1000);
+        int request = 1 + world.layout.maxLatencyMillis() / 1000 + (world.unreliable.isEmpty() ? 0 : 3);
+        return 150 + world.clusters.size() * 4 * request;
     }
 
     private <T> T pick(List<T> choices) {
