@@ -104,7 +104,8 @@ final class Dispatcher {
         receivers.forEach((receiver, sender) -> sender.table().all().stream()
                 .filter(each -> each.deferredChange != null)
                 .forEach(each -> unconfirmed.put(each.alert.alias(), each.alert.cluster())));
-        receivers.configure(settings);
+        receivers.useCoverage(new Coverage(plans.values(), labels));
+receivers.configure(settings);
         watchKeys();
         open.all().forEach(change -> apply(change, 0));
     }
@@ -152,7 +153,8 @@ final class Dispatcher {
     void watch(Collection<WatchPlan> watched) {
         Map<String, WatchPlan> before = plans;
         plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
-        agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
+        receivers.useCoverage(new Coverage(plans.values(), labels));
+agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         if (watchingSinceNanos == null) {
             watchingSinceNanos = shared.nanos();
             unrecorded.addAll(incomplete ? plans.keySet() : Set.of());

@@ -1,5 +1,7 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.config.template.BodyTemplate;
+import java.util.Set;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
@@ -23,7 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 record Receiver(String id, String key, boolean sharesUrl, String source, ReceiverConfig config) {
 
-    static Receiver of(String key, ReceiverConfig config) {
+    /** The preset of ntfy is not among them, because its priority can wake people. */
+private static final Set<String> CHAT_PRESETS = Set.of("discord", "google-chat", "mattermost", "teams", "telegram");
+
+static Receiver of(String key, ReceiverConfig config) {
         return of(key, key, false, config);
     }
 
@@ -74,7 +79,26 @@ record Receiver(String id, String key, boolean sharesUrl, String source, Receive
                 && minSeverity() == other.minSeverity();
     }
 
-    Integration integration() {
+    /** Whether both are Alertmanagers, and the other gets the same pages. */
+boolean isReplicatedBy(Receiver other) {
+return kind() == Kind.ALERTMANAGER && other.kind() == Kind.ALERTMANAGER && config.match().equals(other.config.match()) && other.getsPageSeveritiesOf(this);
+}
+
+/** Whether its {@code min-severity} admits every page that the other's does. */
+boolean getsPageSeveritiesOf(Receiver other) {
+return minSeverity().compareTo(Severity.PAGE) <= 0 || minSeverity() == other.minSeverity();
+}
+
+boolean isPager() {
+return kind() == Kind.PAGERDUTY || kind() == Kind.ALERTMANAGER;
+}
+
+boolean isChatOrMail() {
+BodyTemplate template = config.template();
+return kind() == Kind.SLACK || kind() == Kind.EMAIL || (template != null && CHAT_PRESETS.contains(template.name()));
+}
+
+Integration integration() {
         return integration(config);
     }
 

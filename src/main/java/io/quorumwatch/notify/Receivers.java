@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.notify.NotificationSender.Outcome;
@@ -30,7 +31,8 @@ final class Receivers {
 
     private final Map<Receiver, NotificationSender> senders = new LinkedHashMap<>();
     private Map<Receiver, String> names = Map.of();
-    private @Nullable Heartbeat heartbeat;
+    private Coverage coverage = new Coverage(List.of(), AlertLabels.NONE);
+private @Nullable Heartbeat heartbeat;
     private SortedMap<String, String> reported = new TreeMap<>();
 
     Receivers(String agent, Transport transport, DeliveryContext shared, Timers timers, Notifier.Listener listener) {
@@ -45,7 +47,9 @@ final class Receivers {
         senders.forEach(action);
     }
 
-    String name(Receiver receiver) {
+    void useCoverage(Coverage current) { coverage = current; }
+
+String name(Receiver receiver) {
         return Objects.requireNonNull(names.get(receiver));
     }
 
@@ -150,7 +154,7 @@ final class Receivers {
                         name(each.getKey()).equals(failing) && each.getValue().failsUnlike(own));
     }
 
-    /** A dead mailbox keeps failing between incidents, so that it warns once and not with each of them. */
+    /** A dead mailbox or a revoked chat URL keeps failing between incidents, so that it warns once and not with each of them. */
     private @Nullable String failure(Receiver receiver, NotificationSender sender) {
         String failure = sender.failure();
         return failure == null && sender.lastRejection() != null && isCovered(receiver)
@@ -158,12 +162,9 @@ final class Receivers {
                 : failure;
     }
 
-    /** Whether another recipient of the same mails works. */
-    private boolean isCovered(Receiver receiver) {
-        return senders.entrySet().stream()
-                .anyMatch(other -> receiver.sharesMailsWith(other.getKey())
-                        && other.getValue().failure() == null
-                        && other.getValue().lastRejection() == null);
+private boolean isCovered(Receiver receiver) {
+List<Receiver> working = senders.entrySet().stream().filter(each -> each.getValue().failure() == null && each.getValue().lastRejection() == null).map(Map.Entry::getKey).toList();
+return coverage.covers(receiver, working);
     }
 
     Future<?> stop() {

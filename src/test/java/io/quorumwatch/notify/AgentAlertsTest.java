@@ -180,12 +180,30 @@ class AgentAlertsTest {
         assertThat(world.slack.last().json().encode()).contains("notification delivery is failing (heartbeat)");
     }
 
-    private void useMail(DeliveryFailure failure, String... failing) throws InvalidConfigException {
+    @Test
+void aRevokedChatAndADeadReplicaOnlyWarnAndTheHeartbeatContinues() {
+world.configure(world.slack.config(), world.alertmanager.config(), ReceiverConfig.of(Kind.ALERTMANAGER, "http://" + ModelLink.DEAD_HOST, null));
+world.slack.mode = Mode.REVOKED;
+useHeartbeat();
+
+world.fire("kv", OUTAGE);
+
+assertThat(heartbeatsIn(300)).isEqualTo(5);
+assertThat(world.agent().failing).containsOnlyKeys("slack.test", ModelLink.DEAD_HOST);
+assertThat(world.alertmanager.news()).contains("kv page", "agent warning").doesNotContain("agent page");
+
+world.alertmanager.mode = Mode.DOWN;
+world.advance(70);
+assertThat(heartbeatsIn(300)).isZero();
+}
+
+/** Configures no pager, which would cover the mails. */
+private void useMail(DeliveryFailure failure, String... failing) throws InvalidConfigException {
         Stream<ReceiverConfig> recipients =
                 ExampleAlerts.receivers("email: {smtp: 'mail.test:25', from: a@h, to: [b@h, c@h]}").keySet().stream()
                         .map(Receiver::config);
         world.configure(
-                Stream.concat(recipients, world.settings().receivers().stream()).toArray(ReceiverConfig[]::new));
+                Stream.concat(recipients, Stream.of(world.slack.config(), world.webhook.config())).toArray(ReceiverConfig[]::new));
         Stream.of(failing).forEach(recipient -> world.mailFailures.put(recipient, failure));
         useHeartbeat();
     }
@@ -202,7 +220,7 @@ class AgentAlertsTest {
         assertThat(world.slack.news())
                 .filteredOn(news -> news.startsWith("agent"))
                 .containsExactly("agent warning");
-        assertThat(world.pagerDuty.news()).noneMatch(news -> news.startsWith("agent"));
+        assertThat(world.webhook.news()).doesNotContain("agent page");
 
         world.mailFailures.clear();
         world.fire("kv", OUTAGE);
@@ -218,7 +236,7 @@ class AgentAlertsTest {
         world.diagnose("kv", Trouble.cause("disk-full", "free space"), OUTAGE);
 
         assertThat(heartbeatsIn(900)).isZero();
-        assertThat(world.pagerDuty.news()).contains("agent page");
+        assertThat(world.webhook.news()).contains("agent page");
     }
 
     @Test

@@ -1,0 +1,55 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.config.AlertLabels;
+import io.quorumwatch.bus.Audience;
+import java.util.Collection;
+import io.quorumwatch.catalogue.ConditionSpec;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
+import io.quorumwatch.catalogue.WatchPlan;
+/** Decides whether the pages of a failing receiver still reach a person through the receivers that work. Pure. */
+final class Coverage {
+
+    /** One cluster's alerts for one audience, which is all that a {@code match} can select by. */
+    private record Route(String cluster, Map<String, String> labels, Audience audience) {
+
+        boolean reaches(Receiver receiver) {
+            return receiver.routes(cluster, labels, audience);
+        }
+    }
+
+    private final Collection<WatchPlan> plans;
+    private final AlertLabels shared;
+    private @Nullable List<Route> routes;
+
+    Coverage(Collection<WatchPlan> plans, AlertLabels shared) {
+        this.plans = plans;
+        this.shared = shared;
+    }
+
+    /** Nothing covers PagerDuty or a webhook, because either may be the only receiver that wakes a person. */
+    boolean covers(Receiver failing, List<Receiver> working) {
+        if (working.stream().anyMatch(other -> failing.sharesMailsWith(other) || failing.isReplicatedBy(other))) {
+            return true;
+        }
+        List<Receiver> pagers = working.stream().filter(other -> other.isPager() && other.getsPageSeveritiesOf(failing)).toList();
+        return failing.isChatOrMail()
+                && !pagers.isEmpty()
+                && routes().stream().filter(route -> route.reaches(failing)).allMatch(route -> pagers.stream().anyMatch(route::reaches));
+    }
+
+    /** Lists them on first use, because they are needed only while a receiver fails. */
+    private List<Route> routes() {
+        if (routes == null) {
+            routes = plans.stream().flatMap(this::routesOf).toList();
+        }
+        return routes;
+    }
+
+    private Stream<Route> routesOf(WatchPlan plan) {
+        Map<String, String> labels = shared.with(plan.cluster().options().labels());
+        return plan.enabled().stream().map(ConditionSpec::audience).distinct().map(audience -> new Route(plan.watched(), labels, audience));
+    }
+}
