@@ -20,7 +20,10 @@ final class AlertmanagerIntegration implements Integration {
     /** An alert that is not repeated ends after this, so an agent that is gone leaves none behind. */
     static final Duration EXPIRY = Outbox.REPEAT.multipliedBy(4);
 
-    @Override
+    /** Alertmanager ignores an end that is in its future, and {@link ReceiverClock} cannot measure a difference of up to this much. */
+private static final Duration END_MARGIN = Duration.ofSeconds(3);
+
+@Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
         return render(alert, occasion, context, now, Duration.ZERO);
     }
@@ -35,7 +38,7 @@ final class AlertmanagerIntegration implements Integration {
         Duration toEarlier = clockOffset.isNegative() ? clockOffset : Duration.ZERO;
         Duration toLater = clockOffset.minus(toEarlier);
         Instant endsAt = alert.resolved()
-                ? content.at().plus(toEarlier)
+                ? content.at().plus(toEarlier).minus(END_MARGIN)
                 : now.plus(toLater).plus(EXPIRY);
         Map<String, String> annotations = AlertText.annotations(alert, context);
         if (AlertSuccession.reportsRecovery(alert) && content.resolution() != Resolution.REMOVED) {

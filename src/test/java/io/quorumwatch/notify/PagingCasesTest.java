@@ -105,7 +105,21 @@ class PagingCasesTest {
         assertThat(receivers.alertmanager.open()).isEmpty();
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(ints = {1000, 1500, 2900})
+void anAgentWhoseClockIsSlightlyAheadResolvesOnTime(int aheadMillis) {
+Simulation simple = new Simulation(1, "kv");
+simple.agent().clockOffset = Duration.ofMillis(aheadMillis);
+simple.fire("kv", Trouble.OUTAGE);
+simple.settle();
+
+simple.recover("kv");
+simple.advance((int) AlertSuccession.LINGER.toSeconds() + 1);
+
+assertThat(simple.alertmanager.open()).isEmpty();
+}
+
+@Test
     void aResponseWithAnotherDateMakesTheAgentResendAtOnce() {
         begin(new Layout(1, 1, false, false, 20, Duration.ofMinutes(-10), Duration.ofMinutes(-10)));
         receivers.alertmanager.dateOffset = Duration.ZERO;
