@@ -51,6 +51,8 @@ final class Delivery {
     /** Why its message is held back as of the latest choice of a request. */
     LateAlerts.Hold hold = LateAlerts.Hold.NONE;
 
+final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
+
     /** The end or fall in severity that waits until the receiver has had the page. See {@link UndeliveredPages}. */
     UndeliveredPages.@Nullable Change deferredChange;
 

@@ -17,6 +17,7 @@ final class DeliveryContext {
 
     private final DeliveryGate gate;
     private final DeliveryStore store;
+private final AgentHealth health;
     private final Function<Alert, ClusterContext> contexts;
     private final AgentClock clock;
     private final long startNanos;
@@ -29,9 +30,9 @@ final class DeliveryContext {
     private BiPredicate<Receiver, IncidentCondition> confirmedFailures = (receiver, failure) -> true;
 
     DeliveryContext(
-            DeliveryGate gate, DeliveryStore store, Function<Alert, ClusterContext> contexts, AgentClock clock) {
+            DeliveryGate gate, DeliveryStore store, AgentHealth health, Function<Alert, ClusterContext> contexts, AgentClock clock) {
         this.gate = gate;
-        this.store = store;
+        this.store = store; this.health = health;
         this.contexts = contexts;
         this.clock = clock;
         startNanos = clock.nanos();
@@ -82,7 +83,9 @@ final class DeliveryContext {
         return gate;
     }
 
-    DeliveryStore store() {
+    AgentHealth health() { return health; }
+
+DeliveryStore store() {
         return store;
     }
 

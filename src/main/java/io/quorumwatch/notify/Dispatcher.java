@@ -86,7 +86,7 @@ final class Dispatcher {
         this.health = health;
         this.baseUrl = baseUrl;
         agent = new AgentIncident(agentName);
-        shared = new DeliveryContext(gate, store, alert -> context(alert.alias(), alert.cluster()), clock);
+        shared = new DeliveryContext(gate, store, health, alert -> context(alert.alias(), alert.cluster()), clock);
         receivers = new Receivers(agentName, transport, shared, timers, listener);
         shared.useConfirmedFailures(this::isFailureConfirmed);
     }

@@ -1,5 +1,7 @@
 package io.quorumwatch.notify;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Impact;
@@ -12,24 +14,47 @@ import java.util.stream.Stream;
 
 /**
  * Holds a message that would open or raise an alert for a fault that may be over. A held message goes out as soon as its fault is seen
- * again, and is replaced by the resolution otherwise.
+ * again, and is replaced by the resolution otherwise. Every hold has a limit, which no later failure restarts.
  */
 final class LateAlerts {
 
     /** Why a delivery is held. */
     enum Hold {
         NONE,
-        /** Its conditions only wait for their recovery period. */
-        RECOVERING,
-        /** It reports what the agent could not reach, and the agent's own network may have been the reason and may have returned. */
+        /** Its conditions only wait for their recovery period, which is the limit. */
+RECOVERING,
+        /**
+         * It reports what the agent could not reach, and the agent's own network may have been the reason and may have returned. The limit
+         * is one scrape for a cluster, and {@link #RECEIVER_RETRY} for another receiver.
+         */
         UNCONFIRMED
     }
 
-    /** An alert that goes out sooner is sent as its rule fired it, even if the event behind it has already passed. */
+    /** Keeps the first good connection of one message's hold, from which its limit counts. */
+static final class HoldTimer {
+private @Nullable Long beganNanos;
+private @Nullable Long connectedNanos;
+
+private boolean hasBegun() { return beganNanos != null; }
+
+/** Begins the hold unless it has begun, and returns its first good connection, or null if there has been none. */
+private @Nullable Long firstConnection(long fromNanos, @Nullable Long latestNanos) {
+beganNanos = Objects.requireNonNullElse(beganNanos, fromNanos);
+if (connectedNanos == null && latestNanos != null && latestNanos >= beganNanos) { connectedNanos = latestNanos; }
+return connectedNanos;
+}
+
+void reset() { beganNanos = null; connectedNanos = null; }
+}
+
+/** An alert that goes out sooner is sent as its rule fired it, even if the event behind it has already passed. */
     private static final Duration LATE = Duration.ofSeconds(2);
 
-    /** What a scrape and its evaluation take, in addition to the scrape interval. */
-    private static final Duration SCRAPE = Duration.ofSeconds(5);
+    /** The time from the end of a scrape until its result shows in the incident, also in a fleet. */
+private static final Duration EVALUATION = Duration.ofSeconds(4);
+
+/** Every receiver has been retried or probed twice within this time. */
+private static final Duration RECEIVER_RETRY = NotificationSender.PROBE_INTERVAL.multipliedBy(2);
 
     private final Receiver receiver;
     private final AttemptHistory attempts;
@@ -41,23 +66,50 @@ final class LateAlerts {
         this.shared = shared;
     }
 
-    Hold hold(Delivery delivery) {
-        Alert alert = delivery.alert;
-        if (alert.resolved() || !delivery.isPending() || !delivery.opensOrRaises()) {
-            return Hold.NONE;
-        }
-        if (alert.cluster().equals(ClusterConfig.AGENT)) {
-            return leading(alert).anyMatch(each -> shared.isFailureConfirmed(receiver, each))
-                    ? Hold.NONE
-                    : Hold.UNCONFIRMED;
-        }
-        Hold hold = Hold.NONE;
-        if (isRecovering(alert) && shared.nanos() - delivery.revisedNanos >= LATE.toNanos()) {
-            hold = Hold.RECOVERING;
-        } else if (restsOnLostSight(alert.content()) && !attempts.isReachableFor(scrapeTime(alert))) {
-            hold = Hold.UNCONFIRMED;
-        }
-        return hold == Hold.NONE || isAlwaysSent(alert, shared.context(alert).conditions()) ? Hold.NONE : hold;
+/** Sets the delivery's hold as of now. */
+void update(Delivery delivery) {
+Alert alert = delivery.alert;
+if (alert.resolved() || !delivery.isPending() || !delivery.opensOrRaises()) {
+delivery.holdTimer.reset();
+delivery.hold = Hold.NONE;
+return;
+}
+Hold hold = advance(delivery.holdTimer, alert);
+if (isRecovering(alert) && shared.nanos() - delivery.revisedNanos >= LATE.toNanos()) { hold = Hold.RECOVERING; }
+boolean exempt = hold != Hold.NONE && !alert.cluster().equals(ClusterConfig.AGENT) && isAlwaysSent(alert, shared.context(alert).conditions());
+delivery.hold = exempt ? Hold.NONE : hold;
+}
+
+/** Advances the timer of a message about this alert, and returns whether the message is {@link Hold#UNCONFIRMED}. */
+Hold advance(HoldTimer timer, Alert alert) {
+if (alert.cluster().equals(ClusterConfig.AGENT)) { return advanceForOwnFailure(timer, alert); }
+return restsOnLostSight(alert.content()) ? advanceForLostSight(timer, alert) : Hold.NONE;
+}
+
+private Hold advanceForOwnFailure(HoldTimer timer, Alert alert) {
+Long connected = timer.firstConnection(shared.nanos(), attempts.succeededNanos());
+boolean expired = connected != null && shared.nanos() - connected >= RECEIVER_RETRY.toNanos();
+return expired || leading(alert).anyMatch(each -> shared.isFailureConfirmed(receiver, each)) ? Hold.NONE : Hold.UNCONFIRMED;
+}
+
+/** The hold begins if the receiver is unreachable, or if the cluster has not been scraped since it was. */
+private Hold advanceForLostSight(HoldTimer timer, Alert alert) {
+Long reconnected = attempts.reconnectedNanos();
+long from = shared.nanos();
+if (!timer.hasBegun() && !attempts.isUnreachable()) {
+if (reconnected == null || wasScrapedSince(reconnected, alert)) { return Hold.NONE; }
+from = reconnected;
+}
+Long connected = timer.firstConnection(from, reconnected);
+return connected != null && wasScrapedSince(connected, alert) ? Hold.NONE : Hold.UNCONFIRMED;
+}
+
+/** Whether a scrape that began after this time has failed, or has passed its deadline. */
+private boolean wasScrapedSince(long nanos, Alert alert) {
+Duration elapsed = Duration.ofNanos(shared.nanos() - nanos);
+WatchPlan plan = shared.context(alert).conditions().plan();
+Duration deadline = plan == null ? Duration.ZERO : plan.cluster().pollEvery().plus(plan.cluster().scrapeTimeout());
+return elapsed.compareTo(deadline.plus(EVALUATION)) >= 0 || shared.health().haveScrapesFailedSince(alert.cluster(), shared.clock().wall().minus(elapsed));
     }
 
     /** Whether the conditions that give the alert its urgency only wait for their recovery period. A fault that keeps returning is not over. */
@@ -82,10 +134,6 @@ final class LateAlerts {
                                 && durations.unseenMs() > 0));
     }
 
-    private Duration scrapeTime(Alert alert) {
-        WatchPlan plan = shared.context(alert).conditions().plan();
-        return plan == null ? SCRAPE : SCRAPE.plus(plan.cluster().pollEvery());
-    }
 
     /** A loss of data, a security event and repeated outages need a person even when they are over. */
     static boolean isAlwaysSent(Alert alert, ConditionLookup lookup) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -28,7 +29,15 @@ public final class MonitoringCheck {
                 && clusters.stream().allMatch(each -> isScraped(each, limit.minus(each.freshFor())));
     }
 
-    private static boolean isScraped(ClusterSnapshot cluster, Instant limit) {
+    /** Whether the latest scrape of every member began after this time, and failed. */
+public static boolean haveScrapesFailedSince(ClusterSnapshot cluster, Instant time) {
+return !cluster.members().isEmpty() && cluster.members().values().stream().allMatch(member -> {
+MemberReading latest = member.last();
+return latest != null && latest.failure() != null && latest.askedAt().isAfter(time);
+});
+}
+
+private static boolean isScraped(ClusterSnapshot cluster, Instant limit) {
         return cluster.members().isEmpty()
                 || cluster.members().values().stream()
                         .flatMap(member -> Stream.ofNullable(member.last()))

@@ -130,7 +130,7 @@ final class Outbox {
             if (receiver.config().repeatEvery() != null && !shared.isAcknowledged(each.alert)) {
                 table.remindIfDue(each, now);
             }
-            each.hold = late.hold(each);
+            late.update(each);
         }
         Stream<Delivery> byUrgency =
                 all.stream().filter(this::hasSomethingToSend).sorted(MOST_URGENT_FIRST);

@@ -1,5 +1,7 @@
 package io.quorumwatch.wiring;
 
+import io.quorumwatch.health.ClusterSnapshot;
+import java.time.Instant;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentTracker;
@@ -27,6 +29,12 @@ record LocalHealth(
     }
 
     @Override
+public boolean haveScrapesFailedSince(String cluster, Instant time) {
+ClusterSnapshot snapshot = clusters.cluster(cluster);
+return snapshot != null && MonitoringCheck.haveScrapesFailedSince(snapshot, time);
+}
+
+@Override
     public @Nullable String journalError() {
         return report.journal().error();
     }

@@ -190,7 +190,9 @@ final class ModelWatch {
         return incident;
     }
 
-    boolean serves() {
+    boolean isUnseenAfter(Instant time) { return sight == Sight.UNSEEN && scrapedAt.isAfter(time); }
+
+boolean serves() {
         return scrapedAt != null && sight == Sight.SERVING;
     }
 

@@ -166,7 +166,20 @@ assertThat(simple.alertmanager.open()).isEmpty();
         assertThat(receivers.slack.last().json().encode()).contains("It was down for 50 s");
     }
 
-    @Test
+    @ParameterizedTest
+@ValueSource(booleans = {true, false})
+void failedConnectionsDoNotRestartTheHoldForLostSight(boolean scrapesEnd) {
+begin(1, 1, false, false);
+if (!scrapesEnd) { receivers.agent().scrapesFailedSince = (cluster, time) -> false; }
+world.resetConnections(List.of(receivers.pagerDuty), 1, 2);
+
+world.blind(world.agents);
+world.run(ModelWatch.UNSEEN_PENDING_SECONDS + 20);
+
+assertThat(receivers.pagerDuty.news()).containsExactly("c0 page");
+}
+
+@Test
     void aHeldPageGoesOutWhenItsFaultReturns() {
         begin(1, 1, false, false);
         receivers.pagerDuty.mode = ModelReceiver.Mode.DOWN;

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import java.util.function.BiPredicate;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.Secret;
@@ -43,7 +44,8 @@ final class SimulatedAgent
     Duration clockOffset = Duration.ZERO;
 
     Predicate<String> servesLocally = cluster -> true;
-    ErrorBarrier barrier = ErrorBarrier.NONE;
+    BiPredicate<String, Instant> scrapesFailedSince = (cluster, time) -> false;
+ErrorBarrier barrier = ErrorBarrier.NONE;
     DeliveryGate gate = this;
     IncidentActivity activity = new IncidentActivity();
     boolean paused;
@@ -292,6 +294,9 @@ final class SimulatedAgent
     }
 
     @Override
+public boolean haveScrapesFailedSince(String cluster, Instant time) { return scrapesFailedSince.test(cluster, time); }
+
+@Override
     public Map<String, String> stalledRemovals() {
         return stalledRemovals;
     }
