@@ -7,8 +7,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The present or latest outage of an incident, from its first page on. Every agent derives the identity of the outage alert from this
- * value alone. Its times have a precision of milliseconds, so that a copy from the journal or another agent is equal.
+ * The present or latest outage of an incident, from its first page on. The identity of the outage alert follows from its
+ * {@link #alertStart}. Its times have a precision of milliseconds, so that a copy from the journal or another agent is equal.
  *
  * @param startedAt when the cluster stopped being ready
  * @param repeated whether another outage ended in the hour before it

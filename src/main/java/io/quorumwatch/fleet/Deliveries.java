@@ -1,7 +1,10 @@
 package io.quorumwatch.fleet;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -29,6 +32,7 @@ public final class Deliveries {
 
     private final Runnable onDelivery;
     private final AgentClock clock;
+    private final Instant createdAt;
     private @Nullable Incident current;
 
     /** The agents that rank before this one; null while it joins, when all do. */
@@ -40,6 +44,7 @@ public final class Deliveries {
     Deliveries(Runnable onDelivery, AgentClock clock) {
         this.onDelivery = onDelivery;
         this.clock = clock;
+        createdAt = clock.wall();
         heldUntilNanos = clock.nanos();
     }
 
@@ -48,8 +53,13 @@ public final class Deliveries {
         // For the current change, a later receipt can only come from the other side of a split, and says nothing about
         // it.
         return (current != null && current.at().equals(change))
-                ? receipts.getOrDefault(key, List.of()).contains(change)
+                ? hasReceipt(key, change)
                 : !lastDelivery(key).isBefore(change);
+    }
+
+    /** Whether one of the latest receipts with this key has exactly this time. */
+    public synchronized boolean hasReceipt(String key, Instant time) {
+        return receipts.getOrDefault(key, List.of()).contains(time);
     }
 
     /** Returns the time of the latest delivered change, or {@link Instant#MIN}. */
@@ -70,11 +80,38 @@ public final class Deliveries {
 
     /** Records that the receiver has a change, and replicates that unless it was known. */
     public synchronized void delivered(String key, Instant change) {
-        if (!receipts.getOrDefault(key, List.of()).contains(change)) {
+        if (!hasReceipt(key, change)) {
             sent = true;
             add(key, List.of(change));
             onDelivery.run();
         }
+    }
+
+    /** Returns the identity that the fleet has given this outage, or null. */
+    public synchronized @Nullable OutageIdentity identityOf(Outage outage) {
+        return Stream.of(OutageIdentity.values())
+                .filter(each -> hasReceipt(keyOf(each), outage.alertStart()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Shares the identity of an outage, unless it has one. As a receipt, it travels with its incident, and every release relays it. */
+    public synchronized void shareIdentity(Outage outage, OutageIdentity identity) {
+        if (identityOf(outage) == null) {
+            delivered(keyOf(identity), outage.alertStart());
+        }
+    }
+
+    /** Chooses the identity of an outage that this agent is the first to report. */
+    synchronized void identify(Outage outage, boolean besideLegacyAgents) {
+        Instant earlierUntil = Stream.of(OutageIdentity.values())
+                .map(each -> lastDelivery(keyOf(each)))
+                .reduce(createdAt, Instants::later);
+        shareIdentity(outage, besideLegacyAgents ? OutageIdentity.LEGACY : OutageIdentity.choose(outage, earlierUntil));
+    }
+
+    private static String keyOf(OutageIdentity identity) {
+        return "outage-identity/" + identity.name();
     }
 
     synchronized void update(@Nullable Incident latest) {

@@ -1,7 +1,9 @@
 package io.quorumwatch.fleet;
 
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.time.AgentClock;
 import java.time.Duration;
@@ -179,6 +181,7 @@ final class SharedCluster {
             SharedIncident before = incident.current();
             boolean wasOpen = hasOpenIncident();
             mergeOpinions(now);
+            identifyNewOutage(before);
             if (!Objects.equals(before, incident.current())) {
                 // The watch and the ownership have seen only the previous state.
                 markChanged();
@@ -247,6 +250,18 @@ final class SharedCluster {
             incident.set(IncidentRules.raise(current, UnwatchedRule.incident(name, now), now));
         } else {
             incident.set(IncidentRules.next(current, opinions.values(), now));
+        }
+    }
+
+    /** Fixes the identity before any agent sees the outage, because each sends it to Alertmanager at once. */
+    private void identifyNewOutage(@Nullable SharedIncident before) {
+        SharedIncident current = incident.current();
+        Outage outage = current == null ? null : SharedOutage.openIn(current.incident());
+        Outage earlier = before == null ? null : Outage.of(before.incident());
+        if (outage != null && (earlier == null || !earlier.alertStart().equals(outage.alertStart()))) {
+            deliveries.identify(
+                    outage,
+                    agents.values().stream().anyMatch(agent -> OutageIdentity.isLegacyVersion(agent.version())));
         }
     }
 

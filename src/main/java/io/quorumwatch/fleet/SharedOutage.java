@@ -2,6 +2,7 @@ package io.quorumwatch.fleet;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Outage;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,10 @@ final class SharedOutage {
     private static Outage merge(Outage shared, Outage reported) {
         boolean later = reported.alertStart().isAfter(shared.alertStart().plus(SAME_CHANGE));
         if ((reported.proven() && !shared.proven()) || (shared.intermittent() && later && !reported.intermittent())) {
-            return shared.escalated(reported.proven(), reported.alertStart());
+            // The new alert needs a later start, or it could get the identity of the one that it replaces.
+            return shared.escalated(
+                    reported.proven(),
+                    Instants.later(reported.alertStart(), shared.alertStart().plusSeconds(1)));
         }
         boolean stillServes = shared.servingSince() != null && reported.servingSince() != null;
         return new Outage(

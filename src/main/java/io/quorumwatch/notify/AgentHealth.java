@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
-import java.time.Instant;
 import io.quorumwatch.internal.ErrorBarrier;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +11,10 @@ public interface AgentHealth {
     /** Whether the cluster is known to serve. */
     boolean serves(String cluster);
 
-/** Whether the latest scrape of every member began after this time, and failed. False if this agent does not scrape the cluster. */
-default boolean haveScrapesFailedSince(String cluster, Instant time) { return false; }
+    /** Whether the latest scrape of every member began after this time, and failed. False if this agent does not scrape the cluster. */
+    default boolean haveScrapesFailedSince(String cluster, Instant time) {
+        return false;
+    }
 
     /** Returns why the agent cannot write its state, or null. */
     @Nullable

@@ -78,10 +78,6 @@ final class AgentIncident {
         hasCommands = available;
     }
 
-    String name() {
-        return agent;
-    }
-
     String alias() {
         return ClusterConfig.AGENT + "/" + agent;
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param alias the name under which receivers know the cluster; it outlasts a rename
  * @param audience null for a webhook
  * @param outage whether it is the alert of an outage
- * @param outageStart when that outage began or escalated, if its alert must be distinguished from the one before; otherwise null
+ * @param outageStart the time that identifies that outage; null for any other alert, and for most outages of an earlier release
  * @param faultStart when the latest further fault began, for a receiver that notifies only of new labels; null while there is only the first
  * @param episodeLabel whether it has the Alertmanager label {@code alert_episode}, which an alert of an earlier release lacks
  * @param content the incident, reduced to the conditions that this alert reports; resolved if the alert should be closed

@@ -30,7 +30,7 @@ final class AlertNews {
             // A member that is still absent after an outage is no routine work.
             return absenceGrace.isZero() || content.outage() != null ? next.revised(content.at()) : next;
         }
-        Alert before = delivery.alert;
+        Alert before = delivery.alert();
         if (!next.news().hasStatements() || !AlertText.labels(before).equals(AlertText.labels(next))) {
             return next.revised(content.at());
         }

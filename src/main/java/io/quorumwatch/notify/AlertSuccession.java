@@ -28,7 +28,7 @@ record AlertSuccession(List<Delivery> deliveries) {
 
     /** Returns a lingering alert as it should end after this change of the incident. Returns any other alert unchanged. */
     Alert reschedule(Delivery delivery, AlertRules rules) {
-        Alert alert = delivery.alert;
+        Alert alert = delivery.alert();
         Incident incident = rules.incident();
         if (!lingers(delivery, incident.at()) || alert.audience() != Channel.ON_CALL.audience()) {
             return alert;
@@ -58,7 +58,7 @@ record AlertSuccession(List<Delivery> deliveries) {
             return null;
         }
         boolean recovering = firing(Channel.ON_CALL)
-                .anyMatch(each -> each.alert.content().conditions().stream().allMatch(IncidentCondition::recovering));
+                .anyMatch(each -> each.alert().content().conditions().stream().allMatch(IncidentCondition::recovering));
         return Instants.later(incident.at(), endedAt.plus(recovering ? MAX_LINGER : LINGER));
     }
 
@@ -72,11 +72,11 @@ record AlertSuccession(List<Delivery> deliveries) {
                 && endedAt.plusMillis(1).isBefore(alert.content().at());
     }
 
-    /** Whether a change must wait for the other half of a succession. A page never waits. */
+    /** Whether a change must wait for the other half of a succession. A page never waits. The limit is that half's own hold, or {@link #MAX_LINGER}. */
     boolean waits(Delivery delivery, Instant now, long nanos) {
-        Alert alert = delivery.alert;
+        Alert alert = delivery.alert();
         if (alert.resolved() && !delivery.isPending()) {
-            return deliveries.stream().anyMatch(each -> !each.alert.resolved() && nanos < each.heldUntilNanos);
+            return deliveries.stream().anyMatch(each -> !each.alert().resolved() && each.awaitsReevaluation(nanos));
         }
         if (!delivery.isPending() || alert.audience() != Channel.ON_CALL.audience()) {
             return false;
@@ -84,16 +84,16 @@ record AlertSuccession(List<Delivery> deliveries) {
         if (alert.resolved()) {
             return Stream.concat(firing(Channel.OUTAGE), firing(Channel.ON_CALL))
                     .anyMatch(each -> each.isPending()
-                            && (nanos < each.heldUntilNanos
-                                    || each.hold == LateAlerts.Hold.UNCONFIRMED
+                            && (each.awaitsReevaluation(nanos)
+                                    || each.hold() == LateAlerts.Hold.UNCONFIRMED
                                     || each.awaitsOutagePage(nanos)));
         }
         // The upper bound keeps a step back of the clock from holding a warning.
         return !alert.severity().pages()
-                && !delivery.opened
+                && !delivery.isOpened()
                 && deliveries.stream()
                         .anyMatch(each ->
-                                each.alert.outage() && lingers(each, now) && !lingers(each, now.plus(MAX_LINGER)));
+                                each.alert().outage() && lingers(each, now) && !lingers(each, now.plus(MAX_LINGER)));
     }
 
     /**
@@ -105,17 +105,18 @@ record AlertSuccession(List<Delivery> deliveries) {
         return deliveries.stream()
                 .filter(each -> !each.isPending()
                         && !each.isUnannounced()
-                        && (each.alert.resolved() || (nanos >= each.heldUntilNanos && each.rejection == null)));
+                        && (each.alert().resolved() || (!each.awaitsReevaluation(nanos) && !each.isRejected())));
     }
 
     private Stream<Delivery> firing(Channel channel) {
         return deliveries.stream()
-                .filter(each -> !each.alert.resolved() && each.alert.channel().equals(channel));
+                .filter(each ->
+                        !each.alert().resolved() && each.alert().channel().equals(channel));
     }
 
     private static boolean lingers(Delivery delivery, Instant time) {
-        return delivery.alert.resolved()
+        return delivery.alert().resolved()
                 && delivery.isPending()
-                && delivery.alert.content().at().isAfter(time);
+                && delivery.alert().content().at().isAfter(time);
     }
 }

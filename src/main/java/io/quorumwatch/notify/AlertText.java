@@ -32,7 +32,7 @@ final class AlertText {
 
     private AlertText() {}
 
-    /** Has no incident id, and a time only once an outage has escalated, so that agents agree on it even when they cannot reach each other. */
+    /** Has no incident id, so that agents can agree on it even when they cannot reach each other. */
     static String dedupKey(Alert alert) {
         Channel channel = alert.channel();
         Instant outageStart = alert.outageStart();

@@ -18,22 +18,21 @@ import org.jspecify.annotations.Nullable;
 final class AlertmanagerIntegration implements Integration {
 
     /** An alert that is not repeated ends after this, so an agent that is gone leaves none behind. */
-    static final Duration EXPIRY = Outbox.REPEAT.multipliedBy(4);
+    static final Duration EXPIRY = AlertmanagerProtocol.REPEAT.multipliedBy(4);
 
     /** Alertmanager ignores an end that is in its future, and {@link ReceiverClock} cannot measure a difference of up to this much. */
-private static final Duration END_MARGIN = Duration.ofSeconds(3);
+    private static final Duration END_MARGIN = Duration.ofSeconds(3);
 
-@Override
+    @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
-        return render(alert, occasion, context, now, Duration.ZERO);
+        return render(alert, context, now, Duration.ZERO);
     }
 
     /**
      * The offset may be a proxy's and not Alertmanager's, so the times must be right by either clock: a firing alert ends by the later one,
      * and a resolved alert by the earlier one.
      */
-    @Override
-    public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now, Duration clockOffset) {
+    String render(Alert alert, ClusterContext context, Instant now, Duration clockOffset) {
         Incident content = alert.content();
         Duration toEarlier = clockOffset.isNegative() ? clockOffset : Duration.ZERO;
         Duration toLater = clockOffset.minus(toEarlier);
@@ -98,8 +97,8 @@ private static final Duration END_MARGIN = Duration.ofSeconds(3);
     }
 
     @Override
-    public boolean expiresAlerts() {
-        return true;
+    public DeliveryProtocol delivery(Outbox outbox, Transport transport) {
+        return new AlertmanagerProtocol(this, outbox, transport);
     }
 
     /** Appends the API path to the base URL, before any query. */
@@ -108,8 +107,8 @@ private static final Duration END_MARGIN = Duration.ofSeconds(3);
         return configured.replaceFirst("/?(\\?|$)", "/api/v2/alerts$1");
     }
 
-    @Override
-    public String join(List<String> messages) {
+    /** Joins rendered alerts into one request. */
+    static String join(List<String> messages) {
         return "[" + String.join(",", messages) + "]";
     }
 

@@ -79,14 +79,22 @@ final class AttemptHistory {
         return shared.nanos() - endedNanos >= time.toNanos();
     }
 
-/** Whether the latest attempt could not connect. */
-boolean isUnreachable() { return unreachable; }
+    /** Whether the latest attempt could not connect. */
+    boolean isUnreachable() {
+        return unreachable;
+    }
 
-/** Returns when a connection last followed a failed one, or null if none has. */
-@Nullable Long reconnectedNanos() { return reachableSinceNanos; }
+    /** Returns when a connection last followed a failed one, or null if none has. */
+    @Nullable
+    Long reconnectedNanos() {
+        return reachableSinceNanos;
+    }
 
-/** Returns when the latest attempt ended if it succeeded, and null otherwise. */
-@Nullable Long succeededNanos() { return successes.isEmpty() ? null : successes.last(); }
+    /** Returns when the latest attempt ended if it succeeded, and null otherwise. */
+    @Nullable
+    Long succeededNanos() {
+        return successes.isEmpty() ? null : successes.last();
+    }
 
     /**
      * Whether the latest attempt failed for a reason that the other receiver does not share, such as the agent's network. That is shown

@@ -1,14 +1,15 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.bus.Audience;
-import java.util.Collection;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.AlertLabels;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.stream.Stream;
-import io.quorumwatch.catalogue.WatchPlan;
+import org.jspecify.annotations.Nullable;
+
 /** Decides whether the pages of a failing receiver still reach a person through the receivers that work. Pure. */
 final class Coverage {
 
@@ -34,10 +35,14 @@ final class Coverage {
         if (working.stream().anyMatch(other -> failing.sharesMailsWith(other) || failing.isReplicatedBy(other))) {
             return true;
         }
-        List<Receiver> pagers = working.stream().filter(other -> other.isPager() && other.getsPageSeveritiesOf(failing)).toList();
+        List<Receiver> pagers = working.stream()
+                .filter(other -> other.isPager() && other.getsPageSeveritiesOf(failing))
+                .toList();
         return failing.isChatOrMail()
                 && !pagers.isEmpty()
-                && routes().stream().filter(route -> route.reaches(failing)).allMatch(route -> pagers.stream().anyMatch(route::reaches));
+                && routes().stream()
+                        .filter(route -> route.reaches(failing))
+                        .allMatch(route -> pagers.stream().anyMatch(route::reaches));
     }
 
     /** Lists them on first use, because they are needed only while a receiver fails. */
@@ -50,6 +55,9 @@ final class Coverage {
 
     private Stream<Route> routesOf(WatchPlan plan) {
         Map<String, String> labels = shared.with(plan.cluster().options().labels());
-        return plan.enabled().stream().map(ConditionSpec::audience).distinct().map(audience -> new Route(plan.watched(), labels, audience));
+        return plan.enabled().stream()
+                .map(ConditionSpec::audience)
+                .distinct()
+                .map(audience -> new Route(plan.watched(), labels, audience));
     }
 }

@@ -33,15 +33,18 @@ final class CrossedRequests {
         }
         Map<String, Delivery> current = new LinkedHashMap<>();
         for (Delivery each : all) {
-            if (!each.retired) {
+            if (!each.isRetired()) {
                 // The resolution of an earlier outage shares its key with the next one.
-                current.merge(AlertText.dedupKey(each.alert), each, (one, other) -> one.alert.resolved() ? other : one);
+                current.merge(
+                        AlertText.dedupKey(each.alert()),
+                        each,
+                        (one, other) -> one.alert().resolved() ? other : one);
             }
         }
         List<Delivery> crossed = new ArrayList<>();
         current.forEach((key, delivery) -> {
             Request request = latestByKey.get(key);
-            if (request != null && request.resolved() != delivery.alert.resolved()) {
+            if (request != null && request.resolved() != delivery.alert().resolved()) {
                 latestByKey.remove(key);
                 crossed.add(delivery);
             }

@@ -51,7 +51,7 @@ final class Delivery {
     /** Why its message is held back as of the latest choice of a request. */
     LateAlerts.Hold hold = LateAlerts.Hold.NONE;
 
-final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
+    final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
 
     /** The end or fall in severity that waits until the receiver has had the page. See {@link UndeliveredPages}. */
     UndeliveredPages.@Nullable Change deferredChange;
@@ -61,10 +61,6 @@ final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
 
     /** Whether this agent sends it whatever other agents have sent. */
     boolean mustSendHere;
-
-    /** When its first trigger is sent once more, because another agent's resolution may have followed it. */
-    @Nullable
-    Long repeatAtNanos;
 
     /** Whether the pending revision only repeats an open page. */
     boolean reminds;
@@ -89,7 +85,7 @@ final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
     /** Since when each statement has differed from the latest message. */
     private final Map<String, Long> differsSinceNanos = new HashMap<>();
 
-    /** No firing message is sent before this, because the alert comes from stored state that may be outdated. */
+    /** No firing message is sent before this, because the alert comes from stored state that may be outdated. The limit is {@link Dispatcher#REEVALUATION}. */
     long heldUntilNanos;
 
     /** The next retry after a rejection, or the next repetition for Alertmanager. */
@@ -129,6 +125,85 @@ final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
     StoredAlert stored(Receiver receiver) {
         return new StoredAlert(
                 receiver.id(), receiver.source(), channel, alert, delivered, opened, destination, retired);
+    }
+
+    /** Returns a delivery for the resolution of its alert, which frees this one for an alert that the receiver does not know yet. */
+    Delivery splitOff(String slot, Alert resolved) {
+        Delivery earlier = new Delivery(slot, resolved);
+        earlier.opened = opened || mayBeOpen;
+        earlier.destination = destination;
+        opened = false;
+        mayBeOpen = false;
+        restored = false;
+        return earlier;
+    }
+
+    /** Returns a delivery that stays at the present destination when this one moves to another. */
+    Delivery retiredCopy() {
+        Delivery copy = new Delivery(channel + "@" + destination, alert);
+        copy.destination = destination;
+        copy.retired = true;
+        return copy;
+    }
+
+    Alert alert() {
+        return alert;
+    }
+
+    String slot() {
+        return channel;
+    }
+
+    boolean isOpened() {
+        return opened;
+    }
+
+    boolean mayBeOpen() {
+        return mayBeOpen;
+    }
+
+    boolean isRetired() {
+        return retired;
+    }
+
+    boolean isUntried() {
+        return untried;
+    }
+
+    boolean reportsEnd() {
+        return reportsEnd;
+    }
+
+    String destination() {
+        return destination;
+    }
+
+    LateAlerts.Hold hold() {
+        return hold;
+    }
+
+    long revisedNanos() {
+        return revisedNanos;
+    }
+
+    boolean isRejected() {
+        return rejection != null;
+    }
+
+    boolean hasLostItsTurn() {
+        return failures >= Outbox.ATTEMPTS_PER_TURN;
+    }
+
+    boolean hasAccepted(Alert sent) {
+        return delivered == sent.revision();
+    }
+
+    boolean wasSentAfter(long nanos) {
+        return sentNanos != null && sentNanos > nanos;
+    }
+
+    boolean awaitsReevaluation(long nanos) {
+        return nanos < heldUntilNanos;
     }
 
     boolean isPending() {
@@ -181,11 +256,30 @@ final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
                 .toList();
     }
 
-    /** "Is down" is not sent as a warning while its page is seconds away. The wait is bounded, because a user can turn that page off. */
-    boolean awaitsOutagePage(long nanos) {
+    /** Starts or stops the wait of {@link #awaitsOutagePage}. */
+    void trackOutagePage(long nanos) {
         downSinceNanos =
                 Outages.isAboutToPage(alert.content()) ? Objects.requireNonNullElse(downSinceNanos, nanos) : null;
+    }
+
+    /** "Is down" is not sent as a warning while its page is seconds away. The wait is bounded, because a user can turn that page off. */
+    boolean awaitsOutagePage(long nanos) {
         return downSinceNanos != null && nanos - downSinceNanos < NewsRule.OUTAGE_PAGE_WITHIN.toNanos();
+    }
+
+    /** Records that the receiver has this revision, from this agent or from another. */
+    void accepted(Alert sent, boolean sentHere, long nanos) {
+        UndeliveredPages.onAccepted(this, sent, nanos);
+        delivered = sent.revision();
+        mustSendHere &= isPending();
+        acceptedSeverity = sent.resolved() ? null : sent.severity();
+        opened = !sent.resolved();
+        untried = false;
+        mayBeOpen = false;
+        sentContent = sentHere ? sent.content() : null;
+        sentNanos = sentHere ? nanos : null;
+        standbySinceNanos = null;
+        clearFailures();
     }
 
     /** Makes it due at once. */
@@ -193,5 +287,21 @@ final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
         dueNanos = 0;
         failures = 0;
         rejection = null;
+    }
+
+    void sendAt(long nanos) {
+        dueNanos = nanos;
+    }
+
+    void sendHere() {
+        mustSendHere = true;
+    }
+
+    void markTried() {
+        untried = false;
+    }
+
+    void reportEnd() {
+        reportsEnd = true;
     }
 }

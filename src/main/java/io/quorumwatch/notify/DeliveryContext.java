@@ -8,17 +8,19 @@ import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.AgentClock;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What all outboxes and senders of a {@link Dispatcher} share. */
 final class DeliveryContext {
 
+    private final String agentName;
     private final DeliveryGate gate;
     private final DeliveryStore store;
-private final AgentHealth health;
-    private final Function<Alert, ClusterContext> contexts;
+    private final AgentHealth health;
+    private final BiFunction<String, String, ClusterContext> contexts;
+    private final OutageIdentities identities;
     private final AgentClock clock;
     private final long startNanos;
 
@@ -29,13 +31,22 @@ private final AgentHealth health;
     private Map<Receiver, String> names = Map.of();
     private BiPredicate<Receiver, IncidentCondition> confirmedFailures = (receiver, failure) -> true;
 
+    /** Creates it; {@code contexts} takes an alias and a cluster. */
     DeliveryContext(
-            DeliveryGate gate, DeliveryStore store, AgentHealth health, Function<Alert, ClusterContext> contexts, AgentClock clock) {
+            String agentName,
+            DeliveryGate gate,
+            DeliveryStore store,
+            AgentHealth health,
+            BiFunction<String, String, ClusterContext> contexts,
+            AgentClock clock) {
+        this.agentName = agentName;
         this.gate = gate;
-        this.store = store; this.health = health;
+        this.store = store;
+        this.health = health;
         this.contexts = contexts;
         this.clock = clock;
         startNanos = clock.nanos();
+        identities = new OutageIdentities(gate, clock.wall());
     }
 
     void useActivity(IncidentActivity shared) {
@@ -60,14 +71,12 @@ private final AgentHealth health;
     }
 
     /** Adds an accepted message to its incident's timeline. A receiver that gets every change appears once for each status. */
-    void notified(Receiver receiver, Alert alert, Integration.Occasion occasion) {
+    void notified(Receiver receiver, Alert alert, Integration.Occasion occasion, boolean everyChange) {
         String recipient = receiver.integration().displayName();
         String address = recipient.isEmpty() ? names.getOrDefault(receiver, receiver.server()) : recipient;
         // The names of receivers that share a server already have their kind.
         boolean lacksKind = !recipient.isEmpty() || address.equals(receiver.server());
         String name = lacksKind ? address + " (" + receiver.kind().key() + ")" : address;
-        boolean everyChange =
-                receiver.newsRule().everyChange() || receiver.integration().expiresAlerts();
         String status = (everyChange ? Integration.Occasion.FIRST : occasion).title(alert);
         String incident = alert.content().id();
         boolean known = everyChange
@@ -83,20 +92,32 @@ private final AgentHealth health;
         return gate;
     }
 
-    AgentHealth health() { return health; }
+    AgentHealth health() {
+        return health;
+    }
 
-DeliveryStore store() {
+    DeliveryStore store() {
         return store;
     }
 
     ClusterContext context(Alert alert) {
-        return contexts.apply(alert);
+        return context(alert.alias(), alert.cluster());
+    }
+
+    ClusterContext context(String alias, String cluster) {
+        return contexts.apply(alias, cluster);
+    }
+
+    String agentName() {
+        return agentName;
+    }
+
+    OutageIdentities identities() {
+        return identities;
     }
 
     void remember(Destination destination) {
-        if (destination.receiver().integration().keepsAlertsByKey()) {
-            destinations.put(destination.fingerprint(), destination);
-        }
+        destinations.put(destination.fingerprint(), destination);
     }
 
     @Nullable

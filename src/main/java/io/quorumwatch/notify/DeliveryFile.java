@@ -18,22 +18,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 
 /**
  * The file {@code deliveries.jsonl}: a version line, then one line per changed or removed alert, of which the last counts. It is rewritten
- * when most lines are outdated; the version line then lists the {@linkplain DeliveryStore#tracks tracked} keys. A further version line adds
- * to those. All methods block unless they say otherwise, and one thread at a time may call them.
+ * when most lines are outdated. A version line may recur, and its other fields are ignored.
+ * All methods block, and one thread at a time may call them.
  *
  * <p>The empty file {@code deliveries.complete} exists while no write has failed. Deleting it needs no disk space, so even after a full
  * disk the next run knows that notifications may have been sent without a record.
@@ -47,7 +41,7 @@ final class DeliveryFile {
     private static final int MIN_LINES_TO_COMPACT = 1000;
 
     private static final String REMOVED = "removed";
-    private static final String TRACKED = "tracked_keys";
+
     private static final JsonMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -56,16 +50,12 @@ final class DeliveryFile {
             .build();
 
     private final StateDirectory directory;
-    private final StateFile<Parsed> file;
+    private final StateFile<DeliveryStore.Content> file;
     private final Path marker;
     private final Map<List<String>, StoredAlert> alerts = new LinkedHashMap<>();
-    private final Set<String> tracked = ConcurrentHashMap.newKeySet();
-    private final Queue<String> unwrittenKeys = new ConcurrentLinkedQueue<>();
     private final List<StoredAlert> readLate = new ArrayList<>();
     private int lines;
     private boolean appendable;
-
-    private record Parsed(DeliveryStore.Content content, Set<String> tracked) {}
 
     DeliveryFile(StateDirectory directory) {
         this.directory = directory;
@@ -76,17 +66,13 @@ final class DeliveryFile {
     /** Reads the file, unless another agent is writing it. One of a newer release is left unchanged, and every call fails. */
     Optional<DeliveryStore.Content> open() throws IOException {
         directory.requireNoOtherAgent();
-        Optional<Parsed> parsed = file.read();
-        parsed.ifPresent(stored -> {
-            stored.content().alerts().forEach(alert -> alerts.put(alert.key(), alert));
-            tracked.addAll(stored.tracked());
-        });
-        return parsed.map(Parsed::content);
+        Optional<DeliveryStore.Content> content = file.read();
+        content.ifPresent(stored -> stored.alerts().forEach(alert -> alerts.put(alert.key(), alert)));
+        return content;
     }
 
-    /** Two agents have sent notifications meanwhile, so the other one's keys do not count as tracked. */
-    private void merge(Parsed stored) {
-        for (StoredAlert alert : stored.content().alerts()) {
+    private void merge(DeliveryStore.Content stored) {
+        for (StoredAlert alert : stored.alerts()) {
             if (alerts.putIfAbsent(alert.key(), alert) == null) {
                 readLate.add(alert);
             }
@@ -100,49 +86,28 @@ final class DeliveryFile {
         return taken;
     }
 
-    /** See {@link DeliveryStore#tracks}. This method is thread-safe, and does not block. */
-    boolean tracks(String key) {
-        return tracked.contains(key);
-    }
-
-    /** Adds a tracked key to the next write. This method is thread-safe, and does not block. */
-    void track(String key) {
-        tracked.add(key);
-        unwrittenKeys.add(key);
-    }
-
-    /** The key of an escalation is never used again. */
-    private static void track(StoredAlert stored, Set<String> keys) {
-        if (stored.opened() && stored.delivered() > 0 && stored.alert().outageStart() == null) {
-            keys.add(stored.remoteKey());
-        }
-    }
-
-    private Parsed parse(byte[] content) throws IOException {
+    private DeliveryStore.Content parse(byte[] content) throws IOException {
         Map<List<String>, StoredAlert> found = new LinkedHashMap<>();
-        Set<String> keys = new HashSet<>();
         boolean gap = false;
         boolean damaged = false;
         // Malformed bytes are replaced, and then count as a damaged line.
         for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
             // A crash can tear the last line, but nothing was sent on the strength of it.
             gap |= damaged;
-            damaged = !apply(line, found, keys);
+            damaged = !apply(line, found);
         }
         if (gap || damaged || content.length == 0 || content[content.length - 1] != '\n') {
             file.markDamaged();
         }
         boolean incomplete = gap || Files.notExists(marker);
-        return new Parsed(
-                new DeliveryStore.Content(List.copyOf(found.values()), incomplete), incomplete ? Set.of() : keys);
+        return new DeliveryStore.Content(List.copyOf(found.values()), incomplete);
     }
 
-    private boolean apply(String text, Map<List<String>, StoredAlert> found, Set<String> keys) throws IOException {
+    private boolean apply(String text, Map<List<String>, StoredAlert> found) throws IOException {
         try {
             JsonNode json = MAPPER.readTree(text);
             if (json.has(FormatVersion.FIELD)) {
                 FormatVersion.require(json, VERSION, file.path());
-                json.path(TRACKED).forEach(key -> keys.add(key.asText()));
             } else if (json.has(REMOVED)) {
                 found.remove(List.of(MAPPER.treeToValue(json.get(REMOVED), String[].class)));
             } else {
@@ -158,7 +123,6 @@ final class DeliveryFile {
                 }
                 StoredAlert alert = MAPPER.treeToValue(json, StoredAlert.class);
                 found.put(alert.key(), alert);
-                track(alert, keys);
             }
             return true;
         } catch (JsonProcessingException | RuntimeException damaged) {
@@ -169,7 +133,6 @@ final class DeliveryFile {
     /** Applies the changes and returns when they are durable. After a failure, the next call writes them too. */
     void write(Map<List<String>, Optional<StoredAlert>> changes) throws IOException {
         changes.forEach((key, alert) -> alerts.compute(key, (same, before) -> alert.orElse(null)));
-        changes.values().forEach(change -> change.ifPresent(alert -> track(alert, tracked)));
         directory.lock();
         try {
             if (appendable && lines < MIN_LINES_TO_COMPACT + 2 * alerts.size() && Files.exists(file.path())) {
@@ -191,22 +154,13 @@ final class DeliveryFile {
     private void append(Map<List<String>, Optional<StoredAlert>> changes) throws IOException {
         List<Object> records = new ArrayList<>();
         changes.forEach((key, alert) -> records.add(alert.isPresent() ? alert.get() : Map.of(REMOVED, key)));
-        for (String key = unwrittenKeys.poll(); key != null; key = unwrittenKeys.poll()) {
-            records.add(versionLine(Set.of(key)));
-        }
         DurableFiles.append(file.path(), encode(records));
         lines += records.size();
     }
 
-    private static ObjectNode versionLine(Set<String> keys) {
-        ObjectNode line = MAPPER.createObjectNode().put(FormatVersion.FIELD, VERSION);
-        new TreeSet<>(keys).forEach(key -> line.withArrayProperty(TRACKED).add(key));
-        return line;
-    }
-
     private void rewrite() throws IOException {
-        unwrittenKeys.clear();
-        file.write(() -> encode(Stream.concat(Stream.of(versionLine(tracked)), alerts.values().stream())
+
+        file.write(() -> encode(Stream.concat(Stream.of(Map.of(FormatVersion.FIELD, VERSION)), alerts.values().stream())
                 .toList()));
         DurableFiles.write(marker, new byte[0]);
         DurableFiles.syncDirectory(directory.path());

@@ -1,5 +1,7 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.incident.OutageIdentity;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -34,15 +36,23 @@ public interface DeliveryGate {
         return false;
     }
 
-    /** Whether an agent before 0.9.0 is connected. It sends no label {@code alert_episode}, and cleans up no keys. */
+    /** Whether an agent before 0.9.0 is connected. It sends no label {@code alert_episode}. */
     default boolean hasEarlierReleases() {
         return false;
     }
 
-    /** Whether a 0.8.0 agent is connected. It can resolve a key just after another agent has triggered it, and then send nothing more. */
-    default boolean hasAgentsThatResetKeys() {
+    /** Whether an agent before 0.10.0 is connected. It gives most outages the same key and labels, and repeats no page. */
+    default boolean hasAgentsThatReuseOutageKeys() {
         return false;
     }
+
+    /** Returns the identity that the fleet has given this outage, or null. */
+    default @Nullable OutageIdentity identityOf(String cluster, Outage outage) {
+        return null;
+    }
+
+    /** Shares the identity of an outage, unless the fleet has one. */
+    default void shareIdentity(String cluster, Outage outage, OutageIdentity identity) {}
 
     /** Whether this agent is the one that reports {@link #missingAgents}. */
     default boolean isFirst() {
@@ -72,6 +82,11 @@ public interface DeliveryGate {
     /** Returns the time of the latest receipt with this key, or {@link Instant#MIN}. */
     default Instant lastDelivery(String cluster, String key) {
         return Instant.MIN;
+    }
+
+    /** Whether one of the latest receipts with this key has exactly this time. */
+    default boolean hasReceipt(String cluster, String key, Instant time) {
+        return false;
     }
 
     /** Shares a receipt with the fleet. */

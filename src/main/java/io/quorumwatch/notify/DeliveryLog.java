@@ -37,7 +37,7 @@ final class DeliveryLog implements DeliveryStore {
     private List<Promise<Void>> writing = List.of();
     private Future<Void> batch = Future.succeededFuture();
     private @Nullable String error;
-    private boolean tracksMore;
+
     private boolean stalled;
     private boolean closed;
     private Consumer<List<StoredAlert>> onReadLate = alerts -> {};
@@ -71,27 +71,11 @@ final class DeliveryLog implements DeliveryStore {
         change(key, Optional.empty());
     }
 
-    @Override
-    public boolean tracks(String key) {
-        return file.tracks(key);
-    }
-
-    @Override
-    public void track(String key) {
-        file.track(key);
-        tracksMore = true;
-        scheduleWrite();
-    }
-
     private void change(List<String> key, Optional<StoredAlert> alert) {
-        scheduleWrite();
-        changes.put(key, alert);
-    }
-
-    private void scheduleWrite() {
         if (changes.isEmpty() && error == null && !closed) {
             next.setIn(Duration.ZERO);
         }
+        changes.put(key, alert);
     }
 
     @Override
@@ -120,7 +104,7 @@ final class DeliveryLog implements DeliveryStore {
     private Future<Void> startBatch() {
         Map<List<String>, Optional<StoredAlert>> taken = changes;
         changes = new LinkedHashMap<>();
-        tracksMore = false;
+
         writing = waiting;
         waiting = new ArrayList<>();
         timeout.setIn(SYNC_TIMEOUT);
@@ -138,7 +122,7 @@ final class DeliveryLog implements DeliveryStore {
                     if (!closed && written.succeeded() && !written.result().isEmpty()) {
                         onReadLate.accept(written.result());
                     }
-                    if (!closed && (written.failed() || !changes.isEmpty() || tracksMore)) {
+                    if (!closed && (written.failed() || !changes.isEmpty())) {
                         next.setIn(written.failed() ? RETRY : Duration.ZERO);
                     }
                     return Future.succeededFuture();

@@ -16,14 +16,6 @@ interface DeliveryStore {
         public void remove(List<String> key) {}
 
         @Override
-        public boolean tracks(String key) {
-            return false;
-        }
-
-        @Override
-        public void track(String key) {}
-
-        @Override
         public Future<Void> sync() {
             return Future.succeededFuture();
         }
@@ -39,15 +31,6 @@ interface DeliveryStore {
     void put(StoredAlert alert);
 
     void remove(List<String> key);
-
-    /**
-     * Whether the agent has opened or resolved an alert under this {@linkplain StoredAlert#remoteKey key}, and everything since is on record.
-     * Any other key may be open at its receiver, because an empty state directory looks like a first start.
-     */
-    boolean tracks(String key);
-
-    /** Records that the key was resolved without an alert of this agent. */
-    void track(String key);
 
     /** Completes when all changes are durable, or when that has failed or takes too long: a broken disk must not stop a page. */
     Future<Void> sync();

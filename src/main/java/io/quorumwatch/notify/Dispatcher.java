@@ -86,7 +86,7 @@ final class Dispatcher {
         this.health = health;
         this.baseUrl = baseUrl;
         agent = new AgentIncident(agentName);
-        shared = new DeliveryContext(gate, store, health, alert -> context(alert.alias(), alert.cluster()), clock);
+        shared = new DeliveryContext(agentName, gate, store, health, this::context, clock);
         receivers = new Receivers(agentName, transport, shared, timers, listener);
         shared.useConfirmedFailures(this::isFailureConfirmed);
     }
@@ -105,8 +105,7 @@ final class Dispatcher {
                 .filter(each -> each.deferredChange != null)
                 .forEach(each -> unconfirmed.put(each.alert.alias(), each.alert.cluster())));
         receivers.useCoverage(new Coverage(plans.values(), labels));
-receivers.configure(settings);
-        watchKeys();
+        receivers.configure(settings);
         open.all().forEach(change -> apply(change, 0));
     }
 
@@ -142,6 +141,9 @@ receivers.configure(settings);
         receivers.restore(alerts, heldUntilNanos);
         for (StoredAlert each : alerts) {
             Alert alert = each.alert();
+            if (!alert.resolved() && !each.retired()) {
+                shared.identities().restore(alert);
+            }
             if (!alert.resolved()) {
                 open.restore(alert.content().id(), alert.alias());
                 unconfirmed.put(alert.alias(), alert.cluster());
@@ -154,13 +156,14 @@ receivers.configure(settings);
         Map<String, WatchPlan> before = plans;
         plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
         receivers.useCoverage(new Coverage(plans.values(), labels));
-agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
+        agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         if (watchingSinceNanos == null) {
             watchingSinceNanos = shared.nanos();
             unrecorded.addAll(incomplete ? plans.keySet() : Set.of());
             migrate();
         }
-        watchKeys();
+        shared.identities()
+                .retain(alias -> plans.containsKey(alias) || open.isOpen(alias) || unconfirmed.containsKey(alias));
         for (Change change : open.all()) {
             WatchPlan plan = plans.get(change.incident().watched());
             if (plan != null && !plan.equals(before.get(plan.watched()))) {
@@ -204,8 +207,7 @@ agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
             unrecorded.removeIf(this::reconcileUnrecorded);
         }
         receivers.forEach((receiver, sender) -> {
-            noteMissedAlerts(sender.outbox(), now);
-            sender.cleanUp(this::isReady);
+            sender.protocol().tick();
             sender.wake();
         });
     }
@@ -215,37 +217,6 @@ agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         boolean ofReceiver = failure.condition().equals(Condition.NOTIFIER_FAILING.key());
         return agent.isPresent(failure)
                 && (!ofReceiver || subject == null || receivers.isFailureConfirmed(notified, subject));
-    }
-
-    /** If a whole fleet was cut off, its first agent speaks for all. */
-    private void noteMissedAlerts(Outbox outbox, Instant now) {
-        MissedAlerts missed = outbox.missed();
-        if (!missed.isEmpty() && outbox.hasCaughtUp()) {
-            if (shared.gate().isFirst()) {
-                outbox.table()
-                        .addNote(missed.note(
-                                agent.name(), context(MissedAlerts.alias(agent.alias()), ClusterConfig.AGENT), now));
-            }
-            missed.clear();
-        }
-    }
-
-    private void watchKeys() {
-        Instant now = now();
-        receivers.forEach((receiver, sender) -> sender.keyCleanUp()
-                .watch(() -> plans.keySet().stream()
-                        .sorted()
-                        .map(cluster -> Alert.assumed(
-                                context(cluster, cluster),
-                                Channel.OUTAGE,
-                                noIncident(cluster, now, Resolution.RECOVERED),
-                                now))
-                        .toList()));
-    }
-
-    private boolean isReady(String cluster) {
-        Change change = open.of(cluster);
-        return health.serves(cluster) && (change == null || !Outages.isDown(change.incident()));
     }
 
     /** Stops sending. Completes when no request is in flight. */
@@ -263,7 +234,7 @@ agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
                 Incident seen = own ? agent.seenBy(receivers.name(receiver), incident) : incident;
                 context.conditions()
                         .barrier()
-                        .run("alert routing", () -> sender.table().update(seen, context, heldUntilNanos));
+                        .run("alert routing", () -> sender.reconciler().update(seen, context, heldUntilNanos));
             }
             if (watchingSinceNanos != null) {
                 sender.wake();
@@ -284,7 +255,7 @@ agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         Incident none = noIncident(cluster, now(), removed ? Resolution.REMOVED : Resolution.RECOVERED);
         if (own && incomplete && alias.equals(agent.alias())) {
             receivers.forEach((receiver, sender) ->
-                    sender.table().assumeOpen(none, context(alias, cluster), List.of(Channel.ON_CALL)));
+                    sender.reconciler().assumeOpen(none, context(alias, cluster), List.of(Channel.ON_CALL)));
         }
         apply(new Change(alias, none), 0);
         return true;
@@ -307,16 +278,14 @@ agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         if (!known && !change.incident().severity().pages()) {
             return false;
         }
-        List<Channel> channels = Stream.concat(
-                        plan.enabled().stream()
-                                .map(ConditionSpec::audience)
-                                .distinct()
-                                .sorted()
-                                .map(Channel::of),
-                        Stream.of(Channel.OUTAGE))
+        List<Channel> channels = plan.enabled().stream()
+                .map(ConditionSpec::audience)
+                .distinct()
+                .sorted()
+                .map(Channel::of)
                 .toList();
         ClusterContext context = context(change.alias(), cluster);
-        receivers.forEach((receiver, sender) -> sender.table().assumeOpen(change.incident(), context, channels));
+        receivers.forEach((receiver, sender) -> sender.reconciler().assumeOpen(change.incident(), context, channels));
         apply(change, 0);
         return true;
     }
@@ -334,8 +303,8 @@ agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
                     context(incident.watched(), incident.watched()).withShared(AlertLabels.NONE);
             receivers.forEach((receiver, sender) -> {
                 if (upgrade.untold().to(receiver.key()).contains(incident.id())) {
-                    sender.table().assumeOpen(incident, context, List.of(Channel.ON_CALL));
-                    sender.table().update(incident, context, 0);
+                    sender.reconciler().assumeOpen(incident, context, List.of(Channel.ON_CALL));
+                    sender.reconciler().update(incident, context, 0);
                 }
             });
         }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that the pipeline knows of one kind of receiver: how it keeps alerts, what a message looks like, and how it is posted. The defaults
+ * All that the pipeline knows of one kind of receiver: its delivery protocol, what a message looks like, and how it is posted. The defaults
  * suit a service that shows each message to people.
  */
 interface Integration {
@@ -45,9 +45,9 @@ interface Integration {
     /** Renders one alert. */
     String render(Alert alert, Occasion occasion, ClusterContext context, Instant now);
 
-    /** Renders one alert for a receiver whose clock is ahead by this much. That matters only if it {@link #expiresAlerts}. */
-    default String render(Alert alert, Occasion occasion, ClusterContext context, Instant now, Duration clockOffset) {
-        return render(alert, occasion, context, now);
+    /** Returns the rules by which the alerts of this outbox are delivered. */
+    default DeliveryProtocol delivery(Outbox outbox, Transport transport) {
+        return new MessageProtocol(outbox);
     }
 
     /** The alerts that it can have for one cluster. */
@@ -60,16 +60,8 @@ interface Integration {
         return true;
     }
 
-    /**
-     * Whether it identifies alerts by their labels, deduplicates them and lets them expire. Every agent then sends it every change, and
-     * repeats all alerts in batches.
-     */
-    default boolean expiresAlerts() {
-        return false;
-    }
-
-    /** Whether it keeps an alert open under its key until that is resolved with the same secret, and ignores a key that it does not know. */
-    default boolean keepsAlertsByKey() {
+    /** Whether its secret selects the service that gets a message, as a routing key does. */
+    default boolean routesBySecret() {
         return false;
     }
 
@@ -105,11 +97,6 @@ interface Integration {
     /** Returns how long to wait when a response asks for this long. */
     default Duration retryAfter(Duration requested) {
         return requested;
-    }
-
-    /** Joins rendered alerts. There are several only if it {@link #expiresAlerts}. */
-    default String join(List<String> messages) {
-        return messages.get(0);
     }
 
     /** Returns the request for a message. The secret is added only here, so that it is neither stored nor logged; it may be empty. */

@@ -1,7 +1,5 @@
 package io.quorumwatch.notify;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Impact;
@@ -10,7 +8,9 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a message that would open or raise an alert for a fault that may be over. A held message goes out as soon as its fault is seen
@@ -22,7 +22,7 @@ final class LateAlerts {
     enum Hold {
         NONE,
         /** Its conditions only wait for their recovery period, which is the limit. */
-RECOVERING,
+        RECOVERING,
         /**
          * It reports what the agent could not reach, and the agent's own network may have been the reason and may have returned. The limit
          * is one scrape for a cluster, and {@link #RECEIVER_RETRY} for another receiver.
@@ -31,30 +31,37 @@ RECOVERING,
     }
 
     /** Keeps the first good connection of one message's hold, from which its limit counts. */
-static final class HoldTimer {
-private @Nullable Long beganNanos;
-private @Nullable Long connectedNanos;
+    static final class HoldTimer {
+        private @Nullable Long beganNanos;
+        private @Nullable Long connectedNanos;
 
-private boolean hasBegun() { return beganNanos != null; }
+        private boolean hasBegun() {
+            return beganNanos != null;
+        }
 
-/** Begins the hold unless it has begun, and returns its first good connection, or null if there has been none. */
-private @Nullable Long firstConnection(long fromNanos, @Nullable Long latestNanos) {
-beganNanos = Objects.requireNonNullElse(beganNanos, fromNanos);
-if (connectedNanos == null && latestNanos != null && latestNanos >= beganNanos) { connectedNanos = latestNanos; }
-return connectedNanos;
-}
+        /** Begins the hold unless it has begun, and returns its first good connection, or null if there has been none. */
+        private @Nullable Long firstConnection(long fromNanos, @Nullable Long latestNanos) {
+            beganNanos = Objects.requireNonNullElse(beganNanos, fromNanos);
+            if (connectedNanos == null && latestNanos != null && latestNanos >= beganNanos) {
+                connectedNanos = latestNanos;
+            }
+            return connectedNanos;
+        }
 
-void reset() { beganNanos = null; connectedNanos = null; }
-}
+        void reset() {
+            beganNanos = null;
+            connectedNanos = null;
+        }
+    }
 
-/** An alert that goes out sooner is sent as its rule fired it, even if the event behind it has already passed. */
+    /** An alert that goes out sooner is sent as its rule fired it, even if the event behind it has already passed. */
     private static final Duration LATE = Duration.ofSeconds(2);
 
     /** The time from the end of a scrape until its result shows in the incident, also in a fleet. */
-private static final Duration EVALUATION = Duration.ofSeconds(4);
+    private static final Duration EVALUATION = Duration.ofSeconds(4);
 
-/** Every receiver has been retried or probed twice within this time. */
-private static final Duration RECEIVER_RETRY = NotificationSender.PROBE_INTERVAL.multipliedBy(2);
+    /** Every receiver has been retried or probed twice within this time. */
+    private static final Duration RECEIVER_RETRY = NotificationSender.PROBE_INTERVAL.multipliedBy(2);
 
     private final Receiver receiver;
     private final AttemptHistory attempts;
@@ -66,50 +73,65 @@ private static final Duration RECEIVER_RETRY = NotificationSender.PROBE_INTERVAL
         this.shared = shared;
     }
 
-/** Sets the delivery's hold as of now. */
-void update(Delivery delivery) {
-Alert alert = delivery.alert;
-if (alert.resolved() || !delivery.isPending() || !delivery.opensOrRaises()) {
-delivery.holdTimer.reset();
-delivery.hold = Hold.NONE;
-return;
-}
-Hold hold = advance(delivery.holdTimer, alert);
-if (isRecovering(alert) && shared.nanos() - delivery.revisedNanos >= LATE.toNanos()) { hold = Hold.RECOVERING; }
-boolean exempt = hold != Hold.NONE && !alert.cluster().equals(ClusterConfig.AGENT) && isAlwaysSent(alert, shared.context(alert).conditions());
-delivery.hold = exempt ? Hold.NONE : hold;
-}
+    /** Sets the delivery's hold as of now. */
+    void update(Delivery delivery) {
+        Alert alert = delivery.alert;
+        if (alert.resolved() || !delivery.isPending() || !delivery.opensOrRaises()) {
+            delivery.holdTimer.reset();
+            delivery.hold = Hold.NONE;
+            return;
+        }
+        Hold hold = advance(delivery.holdTimer, alert);
+        if (isRecovering(alert) && shared.nanos() - delivery.revisedNanos >= LATE.toNanos()) {
+            hold = Hold.RECOVERING;
+        }
+        boolean exempt = hold != Hold.NONE
+                && !alert.cluster().equals(ClusterConfig.AGENT)
+                && isAlwaysSent(alert, shared.context(alert).conditions());
+        delivery.hold = exempt ? Hold.NONE : hold;
+    }
 
-/** Advances the timer of a message about this alert, and returns whether the message is {@link Hold#UNCONFIRMED}. */
-Hold advance(HoldTimer timer, Alert alert) {
-if (alert.cluster().equals(ClusterConfig.AGENT)) { return advanceForOwnFailure(timer, alert); }
-return restsOnLostSight(alert.content()) ? advanceForLostSight(timer, alert) : Hold.NONE;
-}
+    /** Advances the timer of a message about this alert, and returns whether the message is {@link Hold#UNCONFIRMED}. */
+    Hold advance(HoldTimer timer, Alert alert) {
+        if (alert.cluster().equals(ClusterConfig.AGENT)) {
+            return advanceForOwnFailure(timer, alert);
+        }
+        return restsOnLostSight(alert.content()) ? advanceForLostSight(timer, alert) : Hold.NONE;
+    }
 
-private Hold advanceForOwnFailure(HoldTimer timer, Alert alert) {
-Long connected = timer.firstConnection(shared.nanos(), attempts.succeededNanos());
-boolean expired = connected != null && shared.nanos() - connected >= RECEIVER_RETRY.toNanos();
-return expired || leading(alert).anyMatch(each -> shared.isFailureConfirmed(receiver, each)) ? Hold.NONE : Hold.UNCONFIRMED;
-}
+    private Hold advanceForOwnFailure(HoldTimer timer, Alert alert) {
+        Long connected = timer.firstConnection(shared.nanos(), attempts.succeededNanos());
+        boolean expired = connected != null && shared.nanos() - connected >= RECEIVER_RETRY.toNanos();
+        return expired || leading(alert).anyMatch(each -> shared.isFailureConfirmed(receiver, each))
+                ? Hold.NONE
+                : Hold.UNCONFIRMED;
+    }
 
-/** The hold begins if the receiver is unreachable, or if the cluster has not been scraped since it was. */
-private Hold advanceForLostSight(HoldTimer timer, Alert alert) {
-Long reconnected = attempts.reconnectedNanos();
-long from = shared.nanos();
-if (!timer.hasBegun() && !attempts.isUnreachable()) {
-if (reconnected == null || wasScrapedSince(reconnected, alert)) { return Hold.NONE; }
-from = reconnected;
-}
-Long connected = timer.firstConnection(from, reconnected);
-return connected != null && wasScrapedSince(connected, alert) ? Hold.NONE : Hold.UNCONFIRMED;
-}
+    /** The hold begins if the receiver is unreachable, or if the cluster has not been scraped since it was. */
+    private Hold advanceForLostSight(HoldTimer timer, Alert alert) {
+        Long reconnected = attempts.reconnectedNanos();
+        long from = shared.nanos();
+        if (!timer.hasBegun() && !attempts.isUnreachable()) {
+            if (reconnected == null || wasScrapedSince(reconnected, alert)) {
+                return Hold.NONE;
+            }
+            from = reconnected;
+        }
+        Long connected = timer.firstConnection(from, reconnected);
+        return connected != null && wasScrapedSince(connected, alert) ? Hold.NONE : Hold.UNCONFIRMED;
+    }
 
-/** Whether a scrape that began after this time has failed, or has passed its deadline. */
-private boolean wasScrapedSince(long nanos, Alert alert) {
-Duration elapsed = Duration.ofNanos(shared.nanos() - nanos);
-WatchPlan plan = shared.context(alert).conditions().plan();
-Duration deadline = plan == null ? Duration.ZERO : plan.cluster().pollEvery().plus(plan.cluster().scrapeTimeout());
-return elapsed.compareTo(deadline.plus(EVALUATION)) >= 0 || shared.health().haveScrapesFailedSince(alert.cluster(), shared.clock().wall().minus(elapsed));
+    /** Whether a scrape that began after this time has failed, or has passed its deadline. */
+    private boolean wasScrapedSince(long nanos, Alert alert) {
+        Duration elapsed = Duration.ofNanos(shared.nanos() - nanos);
+        WatchPlan plan = shared.context(alert).conditions().plan();
+        Duration deadline = plan == null
+                ? Duration.ZERO
+                : plan.cluster().pollEvery().plus(plan.cluster().scrapeTimeout());
+        return elapsed.compareTo(deadline.plus(EVALUATION)) >= 0
+                || shared.health()
+                        .haveScrapesFailedSince(
+                                alert.cluster(), shared.clock().wall().minus(elapsed));
     }
 
     /** Whether the conditions that give the alert its urgency only wait for their recovery period. A fault that keeps returning is not over. */
@@ -133,7 +155,6 @@ return elapsed.compareTo(deadline.plus(EVALUATION)) >= 0 || shared.health().have
                                 && durations != null
                                 && durations.unseenMs() > 0));
     }
-
 
     /** A loss of data, a security event and repeated outages need a person even when they are over. */
     static boolean isAlwaysSent(Alert alert, ConditionLookup lookup) {

@@ -96,8 +96,8 @@ final class MissedAlerts {
     }
 
     /** Returns the alias of the note, which must differ from that of the agent's own alert. */
-    static String alias(String agentAlias) {
-        return agentAlias + "/" + CAUSE;
+    static String alias(String agent) {
+        return ClusterConfig.AGENT + "/" + agent + "/" + CAUSE;
     }
 
     /** Returns what a person reads if the incident is such a note, and null otherwise. */

@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.ClusterSnapshot;
 import java.time.Duration;
@@ -30,14 +30,17 @@ public final class MonitoringCheck {
     }
 
     /** Whether the latest scrape of every member began after this time, and failed. */
-public static boolean haveScrapesFailedSince(ClusterSnapshot cluster, Instant time) {
-return !cluster.members().isEmpty() && cluster.members().values().stream().allMatch(member -> {
-MemberReading latest = member.last();
-return latest != null && latest.failure() != null && latest.askedAt().isAfter(time);
-});
-}
+    public static boolean haveScrapesFailedSince(ClusterSnapshot cluster, Instant time) {
+        return !cluster.members().isEmpty()
+                && cluster.members().values().stream().allMatch(member -> {
+                    MemberReading latest = member.last();
+                    return latest != null
+                            && latest.failure() != null
+                            && latest.askedAt().isAfter(time);
+                });
+    }
 
-private static boolean isScraped(ClusterSnapshot cluster, Instant limit) {
+    private static boolean isScraped(ClusterSnapshot cluster, Instant limit) {
         return cluster.members().isEmpty()
                 || cluster.members().values().stream()
                         .flatMap(member -> Stream.ofNullable(member.last()))

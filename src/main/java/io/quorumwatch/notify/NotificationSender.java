@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +49,8 @@ final class NotificationSender {
     private final Receiver receiver;
     private final Outbox outbox;
     private final AttemptHistory attempts;
-    private final KeyCleanUp keyCleanUp;
+    private final DeliveryProtocol protocol;
+    private final Reconciler reconciler;
     private final Transport transport;
     private final DeliveryContext shared;
     private final Listener listener;
@@ -69,7 +69,6 @@ final class NotificationSender {
     private Future<?> inFlight = Future.succeededFuture();
     private boolean busy;
     private boolean probing;
-    private boolean clockRead;
     private boolean stopped;
 
     NotificationSender(
@@ -80,7 +79,8 @@ final class NotificationSender {
         this.listener = listener;
         attempts = new AttemptHistory(shared);
         outbox = new Outbox(receiver, attempts, shared);
-        keyCleanUp = new KeyCleanUp(receiver, outbox, transport, shared);
+        protocol = receiver.integration().delivery(outbox, transport);
+        reconciler = new Reconciler(outbox, protocol);
         pause = new Alarm(timers, shared.clock(), this::proceed);
     }
 
@@ -96,13 +96,12 @@ final class NotificationSender {
         return attempts;
     }
 
-    KeyCleanUp keyCleanUp() {
-        return keyCleanUp;
+    DeliveryProtocol protocol() {
+        return protocol;
     }
 
-    /** Lets the {@link KeyCleanUp} follow the clusters, and send a request if nothing else is being sent. */
-    void cleanUp(Predicate<String> isReady) {
-        keyCleanUp.tick(isReady, !busy && !stopped);
+    Reconciler reconciler() {
+        return reconciler;
     }
 
     /** Returns why the receiver is failing, or null. */
@@ -157,11 +156,13 @@ final class NotificationSender {
         if (stopped || !shared.gate().isCurrent()) {
             return;
         }
-        Notification next = outbox.next();
+        reconciler.resumeDeferredChanges();
+        Notification next = protocol.next();
         if (heldRejection != null && !outbox.isBehind()) {
             heldRejection = null;
         }
         if (next == null && !isProbeDue()) {
+            protocol.idle();
             return;
         }
         probeAtNanos = shared.nanos() + PROBE_INTERVAL.toNanos();
@@ -173,7 +174,7 @@ final class NotificationSender {
                 return finish(next == null ? Outcome.PROBED : Outcome.FAILED, resolved.cause(), true);
             }
             Destination destination = resolved.result();
-            Notification current = use(destination) ? outbox.next() : next;
+            Notification current = use(destination) ? protocol.next() : next;
             return current == null ? probe(destination) : send(current, destination);
         });
     }
@@ -190,19 +191,8 @@ final class NotificationSender {
             return false;
         }
         fingerprint = current;
+        protocol.useDestination(destination);
         table().useDestination(current, shared.clock().wall());
-        shared.remember(destination);
-        for (Delivery each : table().all()) {
-            if (each.retired && shared.destination(each.destination) == null) {
-                // Routing keys are not stored, so one that was replaced before a restart is gone.
-                logger.atWarn()
-                        .addKeyValue("cluster_id", each.alert.cluster())
-                        .addKeyValue("receiver", receiver.server())
-                        .addKeyValue("dedup_key", AlertText.dedupKey(each.alert))
-                        .log("alert_left_open_with_old_key");
-                table().remove(each);
-            }
-        }
         return true;
     }
 
@@ -216,8 +206,8 @@ final class NotificationSender {
             if (!attempts.hasEndedSince(began)) {
                 attempts.record(began, probed.cause());
             }
-            if (probed.succeeded()) {
-                readClock(destination);
+            if (probed.succeeded() && !stopped) {
+                protocol.probed(destination);
             }
             // An open port does not show that a receiver has recovered while its notifications are undelivered.
             if (!stopped && !outbox.isBehind()) {
@@ -226,20 +216,6 @@ final class NotificationSender {
             listener.completed(receiver, Outcome.PROBED);
         });
         return Future.succeededFuture();
-    }
-
-    /**
-     * Learns the receiver's time before the first alert. An alert that arrives already expired would start its Alertmanager group, and the
-     * corrected one would then wait for the group's interval.
-     */
-    private void readClock(Destination destination) {
-        if (!stopped && !clockRead && receiver.integration().expiresAlerts()) {
-            long began = shared.nanos();
-            var unused = transport.head(destination).onSuccess(response -> {
-                clockRead = true;
-                outbox.readClock(response.date(), Duration.ofNanos(shared.nanos() - began));
-            });
-        }
     }
 
     private Future<Void> send(Notification notification, Destination current) {
@@ -260,14 +236,14 @@ final class NotificationSender {
         Throwable error = posted.cause();
         attempts.record(beganNanos, error);
         if (error == null) {
-            outbox.delivered(notification, posted.result().date(), Duration.ofNanos(shared.nanos() - beganNanos));
+            protocol.delivered(notification, posted.result(), Duration.ofNanos(shared.nanos() - beganNanos));
             lastRejection = null;
         } else if (error instanceof DeliveryFailure rejected && rejected.scope() == Scope.REJECTED) {
             lastRejection = rejected.getMessage();
         }
         // A backoff before the overtaking message would let a receiver recover in between, and so lose the resolution.
         boolean overtaken = error instanceof DeliveryFailure failed
-                && outbox.failed(notification, failed.scope(), String.valueOf(failed.getMessage()));
+                && protocol.failed(notification, failed.scope(), String.valueOf(failed.getMessage()));
         heldRejection = outbox.rejection();
         return finish(error == null ? Outcome.DELIVERED : Outcome.FAILED, error, !overtaken);
     }

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
@@ -25,6 +26,8 @@ import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The verticle that notifies the receivers of the incidents on the bus. A slow or failing receiver delays no other. */
 public final class Notifier extends VerticleBase {
@@ -34,6 +37,8 @@ public final class Notifier extends VerticleBase {
 
     /** Waiting for a request in flight keeps the next run from repeating it. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Logger logger = LoggerFactory.getLogger(Notifier.class);
 
     /** Receives the state of delivery, on the notifier's context. Receivers are named as in {@link ReceiverNames}. */
     public interface Listener {
@@ -101,6 +106,7 @@ public final class Notifier extends VerticleBase {
         log = directory == null
                 ? null
                 : new DeliveryLog(new DeliveryFile(directory), vertx, timers, clock, listener::storeFailing);
+        warnOfMissingState(config.notification());
         client = new ReceiverClient(vertx, clock);
         Dispatcher started = new Dispatcher(
                 config.fleet() == null ? config.agent().id() : config.fleet().name(),
@@ -160,6 +166,18 @@ public final class Notifier extends VerticleBase {
     public void watch(Collection<WatchPlan> watched) {
         List<WatchPlan> plans = List.copyOf(watched);
         context.runOnContext(ignored -> dispatcher().watch(plans));
+    }
+
+    private void warnOfMissingState(NotifySettings settings) {
+        if (directory == null
+                && settings.receivers().stream().anyMatch(each -> each.kind() == ReceiverConfig.Kind.PAGERDUTY)) {
+            logger.atWarn()
+                    .addKeyValue(
+                            "effect",
+                            "a restart during an outage can page again, and leaves open alerts for you to close")
+                    .addKeyValue("remedy", "set agent.journal-directory")
+                    .log("pagerduty_without_state_directory");
+        }
     }
 
     private Dispatcher dispatcher() {

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outage alert as an agent before 0.6.0 sends it. While one is connected, this agent sends the same, because a second identity would
+ * The outage alert as an agent before 0.10.0 sends it. While one is connected, this agent sends the same, because a second identity would
  * wake the person twice.
  *
  * @param deliveries the cluster's alerts at one receiver
@@ -27,9 +27,25 @@ record OlderAgents(DeliveryGate gate, List<Delivery> deliveries, Incident incide
                 || (gate.hasAgentsWithoutOutageAlerts() && !followsAnotherPage(outage));
     }
 
-    /** The label {@code outage_start} of 0.5.0, which sets it while it still repeats the resolution of an earlier outage. */
+    /** The time in the deduplication key, which only an outage that has got worse has, and none before 0.6.0. */
     @Nullable
-    Instant outageStart() {
+    Instant timeInKey() {
+        Outage outage = incident.outage();
+        return outage == null || gate.hasAgentsWithoutOutageIdentity() ? null : outage.escalatedAt();
+    }
+
+    /** The label {@code outage_start}, which a repeated outage has too. */
+    @Nullable
+    Instant timeInLabels() {
+        if (gate.hasAgentsWithoutOutageIdentity()) {
+            return startAfterResolution();
+        }
+        Outage outage = incident.outage();
+        return outage != null && outage.repeated() ? outage.alertStart() : timeInKey();
+    }
+
+    /** Version 0.5.0 sets the label while it still repeats the resolution of an earlier outage. */
+    private @Nullable Instant startAfterResolution() {
         IncidentCondition outage = Outages.conditionOf(incident);
         boolean follows = deliveries.stream().anyMatch(each -> each.alert.outage() && each.alert.resolved());
         return follows && outage != null ? outage.since() : null;

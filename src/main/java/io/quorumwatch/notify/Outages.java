@@ -7,7 +7,6 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.StalledChain;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an incident's outage. Every outage has the condition {@code cluster-not-ready}, which only an outage window silences. */
@@ -69,17 +68,5 @@ final class Outages {
                 .anyMatch(each ->
                         each.firing() && !each.recovering() && each.condition().equals(StalledChain.CONDITION));
         return (isDown(incident) || stalled) && !incident.severity().pages();
-    }
-
-    /**
-     * Returns what distinguishes the outage's alert from the one before it, or null. A first outage has nothing, so that both sides of a
-     * split fleet agree on it. A receiver that gets each resolution at once needs it only for an alert that replaces an open one.
-     */
-    static @Nullable Instant alertStart(Incident incident, Integration integration) {
-        Outage outage = incident.outage();
-        if (outage == null) {
-            return null;
-        }
-        return outage.repeated() && integration.expiresAlerts() ? outage.alertStart() : outage.escalatedAt();
     }
 }

@@ -49,6 +49,11 @@ final class PagerDutyIntegration implements Integration {
     }
 
     @Override
+    public DeliveryProtocol delivery(Outbox outbox, Transport transport) {
+        return new PagerDutyProtocol(outbox, transport);
+    }
+
+    @Override
     public List<Channel> channels() {
         return Channel.OUTAGE_AND_AUDIENCES;
     }
@@ -59,7 +64,7 @@ final class PagerDutyIntegration implements Integration {
     }
 
     @Override
-    public boolean keepsAlertsByKey() {
+    public boolean routesBySecret() {
         return true;
     }
 

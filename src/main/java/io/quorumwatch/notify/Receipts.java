@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -23,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 record Receipts(Receiver receiver, DeliveryGate gate) {
 
     private static final String RESOLVED = "resolved";
-    private static final String RESOLVED_WITH_LABELS = "resolved-with-labels";
-    private static final String FAULT_START = "fault-start";
-    private static final String EPISODE_LABEL = "episode-label";
     private static final String WHOLE_CHANGE = "";
     private static final String CLAIMED = "/claimed";
     private static final List<String> STATES = Stream.concat(
@@ -53,24 +49,6 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
         return latest.state().equals(RESOLVED) ? null : latest;
     }
 
-    /** The {@link Alert#faultStart} with which the fleet has sent the open alert of this incident, or null. */
-    @Nullable
-    Instant faultStart(Incident incident, Channel channel) {
-        Instant start = gate.lastDelivery(incident.watched(), receiver.id() + key(channel, FAULT_START));
-        return start.isAfter(incident.openedAt()) ? start : null;
-    }
-
-    /** Whether the fleet has sent the open alert of this incident with the {@link Alert#episodeLabel}. */
-    boolean haveEpisodeLabel(Incident incident, Channel channel) {
-        return !gate.lastDelivery(incident.watched(), receiver.id() + key(channel, EPISODE_LABEL))
-                .isBefore(incident.openedAt().truncatedTo(ChronoUnit.MILLIS));
-    }
-
-    /** Whether any agent of the fleet has opened or resolved this channel of the cluster. */
-    boolean exist(String cluster, Channel channel) {
-        return latest(cluster, channel).at().isAfter(Instant.MIN);
-    }
-
     /** Whether the receiver has got something else since this agent's record, as when the agent was away for some changes. */
     boolean contradict(Alert recorded, Incident current) {
         Channel channel = recorded.channel();
@@ -82,33 +60,42 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
         return !latest.state().equals(state(recorded)) && latest.at().isAfter(recorded.firedAt());
     }
 
-    /** Whether some agent has delivered this revision, or a later alert that makes this resolution obsolete. */
-    boolean covers(Alert alert) {
-        Channel channel = alert.channel();
-        Instant changedAt = alert.resolved() ? alert.content().at() : alert.firedAt();
-        if (channel.equals(Channel.INCIDENT)) {
-            return isDelivered(alert.cluster(), WHOLE_CHANGE, changedAt);
-        }
-        Receipt latest = latest(alert.cluster(), channel);
-        if (alert.resolved() && latest.at().isAfter(Instants.later(changedAt, alert.firedAt()))) {
-            return true;
-        }
-        if (alert.resolved() && isResolvedUnderAnotherKey(alert, channel)) {
-            return false;
-        }
-        return (latest.state().equals(state(alert)) && !latest.at().isBefore(alert.firedAt()))
-                || (isSentByOlderAgents(alert, channel) && isDelivered(alert.cluster(), WHOLE_CHANGE, changedAt));
+    /** Whether some agent has delivered a later alert of this channel, which makes this resolution obsolete. */
+    boolean supersede(Alert alert) {
+        return alert.resolved()
+                && latest(alert.cluster(), alert.channel())
+                        .at()
+                        .isAfter(Instants.later(alert.content().at(), alert.firedAt()));
     }
 
-    /** Agents that reload {@code notify.labels} at different times may know one alert by different keys. Each key needs its resolution. */
-    private boolean isResolvedUnderAnotherKey(Alert alert, Channel channel) {
-        if (!receiver.integration().keepsAlertsByKey()) {
-            return false;
+    /** Whether some agent has delivered this revision. */
+    boolean cover(Alert alert) {
+        if (alert.channel().equals(Channel.INCIDENT)) {
+            return coverWholeChange(alert);
         }
-        String installation = AlertText.installation(alert);
-        boolean withLabels = !lastDelivery(alert.cluster(), key(channel, RESOLVED_WITH_LABELS + installation))
-                .isBefore(alert.firedAt());
-        return installation.isEmpty() == withLabels;
+        Receipt latest = latest(alert.cluster(), alert.channel());
+        return latest.state().equals(state(alert)) && !latest.at().isBefore(alert.firedAt());
+    }
+
+    private boolean coverWholeChange(Alert alert) {
+        return isDelivered(
+                alert.cluster(),
+                WHOLE_CHANGE,
+                alert.resolved() ? alert.content().at() : alert.firedAt());
+    }
+
+    /** Shares a time that a protocol keeps for the alert's channel, under a name of its own. */
+    void mark(Alert alert, String name, Instant time) {
+        gate.delivered(alert.cluster(), receiver.id() + key(alert.channel(), name), time);
+    }
+
+    /** Returns the latest time that was {@linkplain #mark marked}, or {@link Instant#MIN}. */
+    Instant lastMark(Alert alert, String name) {
+        return gate.lastDelivery(alert.cluster(), receiver.id() + key(alert.channel(), name));
+    }
+
+    boolean hasMark(Alert alert, String name, Instant time) {
+        return gate.hasReceipt(alert.cluster(), receiver.id() + key(alert.channel(), name), time);
     }
 
     /** Whether a webhook has got a later incident, but no resolution since this one opened. */
@@ -128,13 +115,13 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
                         .isBefore(alert.content().openedAt());
     }
 
-    /** They confirm every change, but send only some. */
-    private boolean isSentByOlderAgents(Alert alert, Channel channel) {
+    /** Whether an agent of the 80e2604b release may have delivered it. Those agents confirm every change, but send only some. */
+    boolean coverByOlderAgent(Alert alert) {
         Incident content = alert.content();
         return !alert.extended()
-                && (receiver.integration().isReadByPeople() || channel.equals(Channel.ON_CALL))
                 && (!alert.resolved() || content.resolution() != null)
-                && lastDelivery(alert.cluster(), key(channel, RESOLVED)).isBefore(content.openedAt());
+                && lastDelivery(alert.cluster(), key(alert.channel(), RESOLVED)).isBefore(content.openedAt())
+                && coverWholeChange(alert);
     }
 
     /** Records a delivery. One of this agent becomes the latest, even if the other side of a split has a later receipt. */
@@ -156,32 +143,14 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
             }
         }
         share(alert.cluster(), key(channel, state(alert)), at);
-        Instant faultStart = alert.faultStart();
-        if (faultStart != null) {
-            gate.delivered(alert.cluster(), receiver.id() + key(channel, FAULT_START), faultStart);
-        }
-        if (alert.episodeLabel()) {
-            gate.delivered(
-                    alert.cluster(),
-                    receiver.id() + key(channel, EPISODE_LABEL),
-                    alert.content().openedAt());
-        }
-        String installation = AlertText.installation(alert);
-        if (sentHere && alert.resolved() && receiver.integration().keepsAlertsByKey() && !installation.isEmpty()) {
-            share(alert.cluster(), key(channel, RESOLVED_WITH_LABELS), at);
-            share(alert.cluster(), key(channel, RESOLVED_WITH_LABELS + installation), at);
-        }
     }
 
     /** Confirms the latest change once nothing of it remains to be sent, so that an agent that joins later does not send it. */
     void confirm(List<Delivery> cluster) {
         List<Delivery> current = cluster.stream().filter(each -> !each.retired).toList();
-        if (receiver.integration().expiresAlerts()
-                || current.stream()
-                        .anyMatch(each -> each.isPending()
-                                || each.hasWaitingNews()
-                                || each.isUnannounced()
-                                || !hasReceipt(each.alert))) {
+        if (current.stream()
+                .anyMatch(each ->
+                        each.isPending() || each.hasWaitingNews() || each.isUnannounced() || !hasReceipt(each.alert))) {
             return;
         }
         for (Delivery each : current) {

@@ -1,7 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.config.template.BodyTemplate;
-import java.util.Set;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
@@ -9,9 +7,11 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.template.BodyTemplate;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 record Receiver(String id, String key, boolean sharesUrl, String source, ReceiverConfig config) {
 
     /** The preset of ntfy is not among them, because its priority can wake people. */
-private static final Set<String> CHAT_PRESETS = Set.of("discord", "google-chat", "mattermost", "teams", "telegram");
+    private static final Set<String> CHAT_PRESETS = Set.of("discord", "google-chat", "mattermost", "teams", "telegram");
 
-static Receiver of(String key, ReceiverConfig config) {
+    static Receiver of(String key, ReceiverConfig config) {
         return of(key, key, false, config);
     }
 
@@ -80,25 +80,30 @@ static Receiver of(String key, ReceiverConfig config) {
     }
 
     /** Whether both are Alertmanagers, and the other gets the same pages. */
-boolean isReplicatedBy(Receiver other) {
-return kind() == Kind.ALERTMANAGER && other.kind() == Kind.ALERTMANAGER && config.match().equals(other.config.match()) && other.getsPageSeveritiesOf(this);
-}
+    boolean isReplicatedBy(Receiver other) {
+        return kind() == Kind.ALERTMANAGER
+                && other.kind() == Kind.ALERTMANAGER
+                && config.match().equals(other.config.match())
+                && other.getsPageSeveritiesOf(this);
+    }
 
-/** Whether its {@code min-severity} admits every page that the other's does. */
-boolean getsPageSeveritiesOf(Receiver other) {
-return minSeverity().compareTo(Severity.PAGE) <= 0 || minSeverity() == other.minSeverity();
-}
+    /** Whether its {@code min-severity} admits every page that the other's does. */
+    boolean getsPageSeveritiesOf(Receiver other) {
+        return minSeverity().compareTo(Severity.PAGE) <= 0 || minSeverity() == other.minSeverity();
+    }
 
-boolean isPager() {
-return kind() == Kind.PAGERDUTY || kind() == Kind.ALERTMANAGER;
-}
+    boolean isPager() {
+        return kind() == Kind.PAGERDUTY || kind() == Kind.ALERTMANAGER;
+    }
 
-boolean isChatOrMail() {
-BodyTemplate template = config.template();
-return kind() == Kind.SLACK || kind() == Kind.EMAIL || (template != null && CHAT_PRESETS.contains(template.name()));
-}
+    boolean isChatOrMail() {
+        BodyTemplate template = config.template();
+        return kind() == Kind.SLACK
+                || kind() == Kind.EMAIL
+                || (template != null && CHAT_PRESETS.contains(template.name()));
+    }
 
-Integration integration() {
+    Integration integration() {
         return integration(config);
     }
 
@@ -118,7 +123,7 @@ Integration integration() {
     NewsRule newsRule() {
         return new NewsRule(
                 config.allChanges(),
-                integration().isReadByPeople() || integration().expiresAlerts(),
+                integration().isReadByPeople() || kind() == Kind.ALERTMANAGER,
                 config.absenceGrace(),
                 quietUpTo());
     }

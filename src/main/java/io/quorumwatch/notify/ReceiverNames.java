@@ -111,7 +111,7 @@ final class ReceiverNames {
 
     private static String destination(ReceiverConfig config) {
         return config.kind() + " " + url(config) + " "
-                + (Receiver.integration(config).keepsAlertsByKey() ? Receiver.secret(config) : "")
+                + (Receiver.integration(config).routesBySecret() ? Receiver.secret(config) : "")
                 + Receiver.integration(config).address();
     }
 

@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.notify.NotificationSender.Outcome;
 import io.quorumwatch.time.Timers;
@@ -32,7 +32,7 @@ final class Receivers {
     private final Map<Receiver, NotificationSender> senders = new LinkedHashMap<>();
     private Map<Receiver, String> names = Map.of();
     private Coverage coverage = new Coverage(List.of(), AlertLabels.NONE);
-private @Nullable Heartbeat heartbeat;
+    private @Nullable Heartbeat heartbeat;
     private SortedMap<String, String> reported = new TreeMap<>();
 
     Receivers(String agent, Transport transport, DeliveryContext shared, Timers timers, Notifier.Listener listener) {
@@ -47,9 +47,11 @@ private @Nullable Heartbeat heartbeat;
         senders.forEach(action);
     }
 
-    void useCoverage(Coverage current) { coverage = current; }
+    void useCoverage(Coverage current) {
+        coverage = current;
+    }
 
-String name(Receiver receiver) {
+    String name(Receiver receiver) {
         return Objects.requireNonNull(names.get(receiver));
     }
 
@@ -162,9 +164,13 @@ String name(Receiver receiver) {
                 : failure;
     }
 
-private boolean isCovered(Receiver receiver) {
-List<Receiver> working = senders.entrySet().stream().filter(each -> each.getValue().failure() == null && each.getValue().lastRejection() == null).map(Map.Entry::getKey).toList();
-return coverage.covers(receiver, working);
+    private boolean isCovered(Receiver receiver) {
+        List<Receiver> working = senders.entrySet().stream()
+                .filter(each ->
+                        each.getValue().failure() == null && each.getValue().lastRejection() == null)
+                .map(Map.Entry::getKey)
+                .toList();
+        return coverage.covers(receiver, working);
     }
 
     Future<?> stop() {

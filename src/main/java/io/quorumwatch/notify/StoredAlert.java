@@ -21,13 +21,4 @@ record StoredAlert(
     List<String> key() {
         return List.of(receiver, source, alert.alias(), channel);
     }
-
-    /** Identifies the alert as its receiver does. */
-    String remoteKey() {
-        return remoteKey(source, alert);
-    }
-
-    static String remoteKey(String source, Alert alert) {
-        return source + " " + AlertText.dedupKey(alert);
-    }
 }

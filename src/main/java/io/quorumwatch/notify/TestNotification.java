@@ -102,15 +102,15 @@ public final class TestNotification {
     private Future<Duration> sendTo(ReceiverClient client, Receiver receiver, Alert firing) {
         Integration integration = receiver.integration();
         return client.resolve(receiver).compose(destination -> {
-            if (integration.expiresAlerts()) {
+            if (receiver.kind() == Kind.ALERTMANAGER) {
                 // The alert is left to expire, because one that resolves within group_wait is never routed.
                 return postInTime(client, destination, firing);
             }
             Alert resolved = firing.resolve(firing.content().resolvedAs(Resolution.RECOVERED, clock.wall()));
-            return post(client, destination, firing, Duration.ZERO)
+            return post(client, destination, firing)
                     .compose(opened -> integration.isReadByPeople()
                             ? Future.succeededFuture(opened)
-                            : post(client, destination, resolved, Duration.ZERO))
+                            : post(client, destination, resolved))
                     .map(Duration.ZERO);
         });
     }
@@ -118,18 +118,22 @@ public final class TestNotification {
     /** Posts the alert, and once more with corrected times if the response shows that the clocks differ. */
     private Future<Duration> postInTime(ReceiverClient client, Transport.Destination destination, Alert firing) {
         long began = clock.nanos();
-        return post(client, destination, firing, Duration.ZERO).compose(response -> {
+        return postAlert(client, destination, firing, Duration.ZERO).compose(response -> {
             ReceiverClock theirs = new ReceiverClock(clock);
             return theirs.observe(response.date(), Duration.ofNanos(clock.nanos() - began))
-                    ? post(client, destination, firing, theirs.offset()).map(theirs.offset())
+                    ? postAlert(client, destination, firing, theirs.offset()).map(theirs.offset())
                     : Future.succeededFuture(Duration.ZERO);
         });
     }
 
-    private Future<Transport.Response> post(
-            ReceiverClient client, Transport.Destination destination, Alert state, Duration clockOffset) {
+    private Future<Transport.Response> postAlert(
+            ReceiverClient client, Transport.Destination destination, Alert firing, Duration clockOffset) {
+        String message = new AlertmanagerIntegration().render(firing, context, clock.wall(), clockOffset);
+        return client.post(destination, AlertmanagerIntegration.join(List.of(message)));
+    }
+
+    private Future<Transport.Response> post(ReceiverClient client, Transport.Destination destination, Alert state) {
         Integration integration = destination.receiver().integration();
-        String message = integration.render(state, Integration.Occasion.FIRST, context, clock.wall(), clockOffset);
-        return client.post(destination, integration.join(List.of(message)));
+        return client.post(destination, integration.render(state, Integration.Occasion.FIRST, context, clock.wall()));
     }
 }

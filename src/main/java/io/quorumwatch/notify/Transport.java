@@ -14,7 +14,7 @@ interface Transport {
 
         /** Changes when messages would reach another service. A webhook's signing secret has no part in that. */
         String fingerprint() {
-            return Signature.fingerprint(url + " " + (receiver.integration().keepsAlertsByKey() ? secret : "")
+            return Signature.fingerprint(url + " " + (receiver.integration().routesBySecret() ? secret : "")
                     + receiver.integration().address());
         }
 

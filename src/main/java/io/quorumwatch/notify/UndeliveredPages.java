@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a page that is {@linkplain LateAlerts#isAlwaysSent always sent} firing if it ends before a pager has accepted it. A pager shows
- * nobody the resolution of an alert that it never had.
+ * nobody the resolution of an alert that it never had. The limit is {@link Outbox#RETRY_RESOLVED_FOR}.
  */
 final class UndeliveredPages {
 
@@ -20,18 +20,16 @@ final class UndeliveredPages {
     /** The alert that a delivery should have, and how to bring it there. */
     record Change(Alert next, Runnable apply) {}
 
-    private final Integration integration;
     private final LongSupplier nanos;
 
-    UndeliveredPages(Integration integration, LongSupplier nanos) {
-        this.integration = integration;
+    UndeliveredPages(LongSupplier nanos) {
+
         this.nanos = nanos;
     }
 
     /** Whether the change of the delivery to {@code next} must wait. */
     boolean defers(Delivery delivery, Alert next, ConditionLookup lookup) {
-        boolean pager = integration.keepsAlertsByKey() || integration.expiresAlerts();
-        return pager && !pages(next) && mustStayOpen(delivery) && LateAlerts.isAlwaysSent(delivery.alert, lookup);
+        return !pages(next) && mustStayOpen(delivery) && LateAlerts.isAlwaysSent(delivery.alert, lookup);
     }
 
     /** Call before the delivery records that its receiver has accepted this alert, from any agent. */

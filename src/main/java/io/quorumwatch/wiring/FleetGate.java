@@ -1,8 +1,10 @@
 package io.quorumwatch.wiring;
 
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.fleet.Deliveries;
 import io.quorumwatch.fleet.FleetCoordinator;
 import io.quorumwatch.fleet.FleetView;
+import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.notify.DeliveryGate;
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +17,6 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
     private static final Pattern BEFORE_OUTAGE_ALERTS = Pattern.compile("0\\.[0-4]\\.");
     private static final Pattern BEFORE_OUTAGE_IDENTITY = Pattern.compile("0\\.[0-5]\\.");
     private static final Pattern EARLIER_RELEASES = Pattern.compile("0\\.[0-8]\\.");
-    private static final Pattern WITH_KEY_RESETS = Pattern.compile("0\\.8\\.");
 
     @Override
     public boolean handles(String cluster) {
@@ -48,8 +49,22 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
     }
 
     @Override
-    public boolean hasAgentsThatResetKeys() {
-        return hasAgentsOf(WITH_KEY_RESETS);
+    public boolean hasAgentsThatReuseOutageKeys() {
+        return fleet.view().agents().stream().anyMatch(agent -> OutageIdentity.isLegacyVersion(agent.version()));
+    }
+
+    @Override
+    public @Nullable OutageIdentity identityOf(String cluster, Outage outage) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        return deliveries == null ? null : deliveries.identityOf(outage);
+    }
+
+    @Override
+    public void shareIdentity(String cluster, Outage outage, OutageIdentity identity) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        if (deliveries != null) {
+            deliveries.shareIdentity(outage, identity);
+        }
     }
 
     private boolean hasAgentsOf(Pattern versions) {
@@ -90,6 +105,12 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
     public Instant lastDelivery(String cluster, String key) {
         Deliveries deliveries = fleet.deliveries(cluster);
         return deliveries == null ? Instant.MIN : deliveries.lastDelivery(key);
+    }
+
+    @Override
+    public boolean hasReceipt(String cluster, String key, Instant time) {
+        Deliveries deliveries = fleet.deliveries(cluster);
+        return deliveries != null && deliveries.hasReceipt(key, time);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.quorumwatch.wiring;
 
 import io.quorumwatch.health.ClusterSnapshot;
-import java.time.Instant;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.incident.IncidentTracker;
@@ -10,6 +9,7 @@ import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.notify.AgentHealth;
 import io.quorumwatch.notify.MonitoringCheck;
 import io.quorumwatch.time.AgentClock;
+import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +29,12 @@ record LocalHealth(
     }
 
     @Override
-public boolean haveScrapesFailedSince(String cluster, Instant time) {
-ClusterSnapshot snapshot = clusters.cluster(cluster);
-return snapshot != null && MonitoringCheck.haveScrapesFailedSince(snapshot, time);
-}
+    public boolean haveScrapesFailedSince(String cluster, Instant time) {
+        ClusterSnapshot snapshot = clusters.cluster(cluster);
+        return snapshot != null && MonitoringCheck.haveScrapesFailedSince(snapshot, time);
+    }
 
-@Override
+    @Override
     public @Nullable String journalError() {
         return report.journal().error();
     }

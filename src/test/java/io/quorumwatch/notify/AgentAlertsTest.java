@@ -181,29 +181,34 @@ class AgentAlertsTest {
     }
 
     @Test
-void aRevokedChatAndADeadReplicaOnlyWarnAndTheHeartbeatContinues() {
-world.configure(world.slack.config(), world.alertmanager.config(), ReceiverConfig.of(Kind.ALERTMANAGER, "http://" + ModelLink.DEAD_HOST, null));
-world.slack.mode = Mode.REVOKED;
-useHeartbeat();
+    void aRevokedChatAndADeadReplicaOnlyWarnAndTheHeartbeatContinues() {
+        world.configure(
+                world.slack.config(),
+                world.alertmanager.config(),
+                ReceiverConfig.of(Kind.ALERTMANAGER, "http://" + ModelLink.DEAD_HOST, null));
+        world.slack.mode = Mode.REVOKED;
+        useHeartbeat();
 
-world.fire("kv", OUTAGE);
+        world.fire("kv", OUTAGE);
 
-assertThat(heartbeatsIn(300)).isEqualTo(5);
-assertThat(world.agent().failing).containsOnlyKeys("slack.test", ModelLink.DEAD_HOST);
-assertThat(world.alertmanager.news()).contains("kv page", "agent warning").doesNotContain("agent page");
+        assertThat(heartbeatsIn(300)).isEqualTo(5);
+        assertThat(world.agent().failing).containsOnlyKeys("slack.test", ModelLink.DEAD_HOST);
+        assertThat(world.alertmanager.news())
+                .contains("kv page", "agent warning")
+                .doesNotContain("agent page");
 
-world.alertmanager.mode = Mode.DOWN;
-world.advance(70);
-assertThat(heartbeatsIn(300)).isZero();
-}
+        world.alertmanager.mode = Mode.DOWN;
+        world.advance(70);
+        assertThat(heartbeatsIn(300)).isZero();
+    }
 
-/** Configures no pager, which would cover the mails. */
-private void useMail(DeliveryFailure failure, String... failing) throws InvalidConfigException {
+    /** Configures no pager, which would cover the mails. */
+    private void useMail(DeliveryFailure failure, String... failing) throws InvalidConfigException {
         Stream<ReceiverConfig> recipients =
                 ExampleAlerts.receivers("email: {smtp: 'mail.test:25', from: a@h, to: [b@h, c@h]}").keySet().stream()
                         .map(Receiver::config);
-        world.configure(
-                Stream.concat(recipients, Stream.of(world.slack.config(), world.webhook.config())).toArray(ReceiverConfig[]::new));
+        world.configure(Stream.concat(recipients, Stream.of(world.slack.config(), world.webhook.config()))
+                .toArray(ReceiverConfig[]::new));
         Stream.of(failing).forEach(recipient -> world.mailFailures.put(recipient, failure));
         useHeartbeat();
     }

@@ -1,31 +1,33 @@
 package io.quorumwatch.notify;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.quorumwatch.config.AlertLabels;
-import java.util.stream.Collectors;
-import org.junit.jupiter.params.provider.CsvSource;
 import io.quorumwatch.config.InvalidConfigException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.params.provider.CsvSource;
+
 class CoverageTest {
 
-    private final Coverage coverage = new Coverage(List.of(Simulation.plan("kv", Map.of("team", "storage")), Simulation.plan("lab", Map.of())), AlertLabels.NONE);
+    private final Coverage coverage = new Coverage(
+            List.of(Simulation.plan("kv", Map.of("team", "storage")), Simulation.plan("lab", Map.of())),
+            AlertLabels.NONE);
 
     /** The receiver at BAD fails, and the others work. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         true  | alertmanagers: [BAD, GOOD]
-        false | alertmanagers: [BAD, {url: GOOD, match: {cluster: kv}}]
-        false | alertmanagers: [BAD, {url: GOOD, min-severity: critical}]
         false | alertmanagers: [BAD], pagerduty: [KEY]
         true  | slack: [BAD], pagerduty: [KEY]
         true  | slack: [BAD], alertmanagers: [GOOD]
         true  | webhooks: [{url: BAD, template: discord}], pagerduty: [KEY]
         true  | email: {smtp: 'bad.test:25', from: a@h, to: [b@h]}, pagerduty: [KEY]
-        true  | slack: [{url: BAD, match: {cluster: kv}}], alertmanagers: [{url: GOOD, match: {labels: {team: storage}}}]
-        true  | slack: [BAD], alertmanagers: [{url: GOOD, match: {cluster: kv}}], pagerduty: [{routing-key: KEY, match: {cluster: lab}}]
-        false | slack: [BAD], alertmanagers: [{url: GOOD, match: {cluster: kv}}]
+        true  | slack: [{url: BAD, match: {cluster: kv}}], pagerduty: [{routing-key: KEY, match: {labels: {team: storage}}}]
+        true  | slack: [BAD], pagerduty: [{routing-key: KEY, match: {cluster: kv}}, {routing-key: KEY, match: {cluster: lab}}]
+        false | slack: [BAD], pagerduty: [{routing-key: KEY, match: {cluster: kv}}]
         false | slack: [BAD], pagerduty: [{routing-key: KEY, match: {audience: security}}]
         false | slack: [BAD], pagerduty: [{routing-key: KEY, min-severity: critical}]
         false | slack: [BAD, GOOD]
@@ -33,10 +35,15 @@ class CoverageTest {
         false | webhooks: [BAD], pagerduty: [KEY]
         false | pagerduty: [{url: BAD, routing-key: KEY}, KEY], alertmanagers: [GOOD]
         """)
-    void aReceiverIsCoveredOnlyIfItsPagesStillReachAPerson(boolean covered, String notify) throws InvalidConfigException {
-        String yaml = notify.replace("BAD", "'https://bad.test/'").replace("GOOD", "'https://good.test/'").replace("KEY", "a".repeat(32));
-        Map<Boolean, List<Receiver>> failing = ExampleAlerts.receivers(yaml).keySet().stream().collect(Collectors.partitioningBy(each -> each.server().startsWith("bad.test")));
+    void aReceiverIsCoveredOnlyIfItsPagesStillReachAPerson(boolean covered, String notify)
+            throws InvalidConfigException {
+        String yaml = notify.replace("BAD", "'https://bad.test/'")
+                .replace("GOOD", "'https://good.test/'")
+                .replace("KEY", "a".repeat(32));
+        Map<Boolean, List<Receiver>> failing = ExampleAlerts.receivers(yaml).keySet().stream()
+                .collect(Collectors.partitioningBy(each -> each.server().startsWith("bad.test")));
 
-        assertThat(coverage.covers(failing.get(true).get(0), failing.get(false))).isEqualTo(covered);
+        assertThat(coverage.covers(failing.get(true).get(0), failing.get(false)))
+                .isEqualTo(covered);
     }
 }

@@ -168,27 +168,4 @@ class DeliveryFileTest {
         }
         assertThat(reopen().alerts()).containsExactlyInAnyOrder(alert("kv", 1), alert("lab", 1));
     }
-
-    @Test
-    void aKeyStaysTrackedAfterItsAlertUntilAWriteIsLost() throws IOException {
-        String key = alert("kv", 1).remoteKey();
-        assertThat(opened().tracks(key)).isFalse();
-        put(opened(), alert("kv", 1));
-        opened().write(Map.of(alert("kv", 1).key(), Optional.empty()));
-        assertThat(opened().tracks(key)).isTrue();
-
-        Files.delete(directory.resolve(DeliveryFile.MARKER));
-
-        assertThat(opened().tracks(key)).isFalse();
-    }
-
-    @Test
-    void aKeyThatWasResolvedWithoutAnAlertStaysTracked() throws IOException {
-        DeliveryFile file = opened();
-        file.write(Map.of());
-        file.track("pagerduty:1 quorumwatch/kv/outage");
-        file.write(Map.of());
-
-        assertThat(opened().tracks("pagerduty:1 quorumwatch/kv/outage")).isTrue();
-    }
 }

@@ -42,24 +42,28 @@ class FormatterErrorsTest {
         Receiver receiver = Receiver.of("r", world.alertmanager.config());
         BrokenLabels labels = new BrokenLabels();
         DeliveryContext shared = new DeliveryContext(
+                "a0",
                 DeliveryGate.OPEN,
                 DeliveryStore.NONE,
-                alert -> Trouble.context(alert.cluster()).guardedBy(barrier),
+                world.agent(),
+                (alias, cluster) -> Trouble.context(cluster).guardedBy(barrier),
                 world.time);
         Outbox outbox = new Outbox(receiver, new AttemptHistory(shared), shared);
-        outbox.table().update(Trouble.paging("kv"), context("kv").withLabels(labels), 0);
-        outbox.table().update(Trouble.paging("other"), context("other"), 0);
+        DeliveryProtocol protocol = receiver.integration().delivery(outbox, world.agent());
+        Reconciler reconciler = new Reconciler(outbox, protocol);
+        reconciler.update(Trouble.paging("kv"), context("kv").withLabels(labels), 0);
+        reconciler.update(Trouble.paging("other"), context("other"), 0);
 
         labels.broken = true;
-        Notification first = outbox.next();
+        Notification first = protocol.next();
         assertThat(first.alerts().values()).extracting(Alert::cluster).containsExactly("other");
-        outbox.delivered(first, null, Duration.ZERO);
+        protocol.delivered(first, Transport.Response.UNDATED, Duration.ZERO);
         assertThat(outbox.rejection()).isEqualTo("the agent cannot format the message");
         assertThat(barrier.errors()).containsOnlyKeys("message formatting");
 
         labels.broken = false;
         world.advance(600);
-        assertThat(outbox.next().alerts().values()).extracting(Alert::cluster).contains("kv");
+        assertThat(protocol.next().alerts().values()).extracting(Alert::cluster).contains("kv");
     }
 
     private static ClusterContext context(String cluster) {

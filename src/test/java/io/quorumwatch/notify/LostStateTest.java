@@ -25,8 +25,6 @@ class LostStateTest {
         READ_LATE
     }
 
-    private static final int CLEAN_UP_SECONDS = (int) KeyCleanUp.READY_FOR.toSeconds() + 5;
-
     private Simulation world = new Simulation(1, "kv");
     private OnCallPerson person = new OnCallPerson(world);
     private SimulatedCluster kv = newCluster();
@@ -51,8 +49,7 @@ class LostStateTest {
 
             Loss loss = Loss.values()[random.nextInt(Loss.values().length)];
             repairWhileTheAgentIsDead(loss, random.nextInt(30));
-            boolean unrecorded = loss == Loss.EVERYTHING;
-            run(loss == Loss.NOTHING ? 200 : (unrecorded ? CLEAN_UP_SECONDS : 5) + random.nextInt(90));
+            run(loss == Loss.NOTHING ? 200 : 5 + random.nextInt(90));
             if (random.nextBoolean()) {
                 world.restart(world.agent());
                 run(5);
@@ -91,64 +88,22 @@ class LostStateTest {
     }
 
     @Test
-    void aCleanUpThatFailsDoesNotHoldThePage() {
-        repairWhileTheAgentIsDead(Loss.EVERYTHING, 20);
-        world.pagerDuty.refusedResolutions = true;
-        run(CLEAN_UP_SECONDS);
-        assertThat(world.pagerDuty.requests).isPositive();
-        assertThat(world.agent().failing).isEmpty();
-
+    void anOutageInTheSameMinuteAsAForgottenOneWakesThePerson() {
+        run(56);
         kv.outage = SimulatedCluster.Outage.QUORUM_LOST;
-        run(30);
-
-        assertThat(person.byPagerDuty).filteredOn(OnCallPerson.Page::outage).hasSize(1);
-    }
-
-    @Test
-    void theOutageKeyIsResolvedOnceAfterTwoMinutesOfService() {
-        repairWhileTheAgentIsDead(Loss.EVERYTHING, 100);
-        kv.outage = SimulatedCluster.Outage.STALE;
-        run(5);
-        kv.outage = SimulatedCluster.Outage.NONE;
-        run(110);
-        assertThat(world.pagerDuty.messages).isEmpty();
-
         run(20);
-        world.restart(world.agent());
-        run(600);
+        repairWhileTheAgentIsDead(Loss.EVERYTHING, 15);
+        kv.outage = SimulatedCluster.Outage.QUORUM_LOST;
+        run(20);
 
-        assertThat(world.pagerDuty.messages)
-                .extracting(ModelReceiver.Message::key)
-                .containsExactly("a quorumwatch/kv/outage");
-        assertThat(world.pagerDuty.news()).containsExactly("kv resolved");
+        assertThat(person.byPagerDuty).hasSize(2);
     }
 
     @Test
-    void oneAgentOfAFleetResolvesTheKeysTwoSecondsApartAndLetsAPagePass() {
-        world = new Simulation(3, IntStream.range(0, 30).mapToObj(i -> "c" + i).toArray(String[]::new));
-        world.agents.forEach(world::kill);
-        world.agents.forEach(agent -> assertThat(agent.loseState()).isEmpty());
-        world.agents.forEach(world::start);
-        world.advance(CLEAN_UP_SECONDS);
+    void anAgentWithoutStateSendsNothingForAHealthyCluster() {
+        repairWhileTheAgentIsDead(Loss.EVERYTHING, 600);
 
-        world.fire("c9", Trouble.OUTAGE);
-        world.advance(1);
-        assertThat(world.pagerDuty.news()).hasSizeLessThan(6).contains("c9 page");
-
-        world.advance(600);
-        List<ModelReceiver.Message> resolutions = world.pagerDuty.messages.stream()
-                .filter(each -> each.severity() == null)
-                .toList();
-        assertThat(resolutions)
-                .extracting(ModelReceiver.Message::key)
-                .hasSize(30)
-                .doesNotHaveDuplicates()
-                .allMatch(key -> key.endsWith("/outage"));
-        assertThat(resolutions.get(29).at())
-                .isAfterOrEqualTo(resolutions.get(0).at().plusSeconds(58));
-        assertThat(world.pagerDuty.open())
-                .extracting(ModelReceiver.Message::toString)
-                .containsExactly("c9 page");
+        assertThat(world.pagerDuty.requests).isZero();
     }
 
     private void repairWhileTheAgentIsDead(Loss loss, int secondsUntilTakeover) {

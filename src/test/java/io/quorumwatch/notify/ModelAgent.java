@@ -52,7 +52,8 @@ final class ModelAgent implements LocalMonitor {
         world.simulation.plans().forEach(plan -> plans.put(plan.watched(), plan));
         notifier.link.resetsKeys = version.equals("0.8.0");
         notifier.servesLocally = this::serves;
-notifier.scrapesFailedSince = (cluster, time) -> watches.containsKey(cluster) && watches.get(cluster).isUnseenAfter(time);
+        notifier.scrapesFailedSince = (cluster, time) ->
+                watches.containsKey(cluster) && watches.get(cluster).isUnseenAfter(time);
         kill();
         loseState();
     }

@@ -62,7 +62,7 @@ final class ModelLink {
         return respondedAgainAt.getOrDefault(receiver, Instant.MIN).isAfter(time);
     }
 
-    Future<Response> post(Destination destination, String json) {
+    Future<Response> post(Destination destination, String json, boolean repeat) {
         ModelReceiver receiver = receiver(destination);
         if (destination.url().getHost().equals(DEAD_HOST)) {
             return Future.failedFuture(unreachable());
@@ -71,10 +71,11 @@ final class ModelLink {
         String reset = resetsKeys && receiver.kind == Kind.PAGERDUTY ? resetBefore(destination, json) : null;
         if (reset == null) {
             return exchange(
-                    receiver, () -> receiver.post(destination, json, sentAt).map(receiver.response()));
+                    receiver,
+                    () -> receiver.post(destination, json, sentAt, repeat).map(receiver.response()));
         }
         // After the reset, 0.8.0 decides again whether to send the trigger. A failure makes this agent do the same.
-        return exchange(receiver, () -> receiver.post(destination, reset, sentAt))
+        return exchange(receiver, () -> receiver.post(destination, reset, sentAt, false))
                 .onSuccess(accepted -> knownKeys.add(new JsonObject(json).getString("dedup_key")))
                 .transform(done -> Future.failedFuture(unreachable()));
     }

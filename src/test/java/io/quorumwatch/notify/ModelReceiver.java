@@ -63,6 +63,10 @@ final class ModelReceiver {
 
     final Kind kind;
     final List<Message> messages = new ArrayList<>();
+
+    /** The repeats that PagerDuty has merged into an open alert. They are not among the messages. */
+    final List<Message> repeats = new ArrayList<>();
+
     Mode mode = Mode.WORKS;
     String routingKey = "a".repeat(32);
 
@@ -82,6 +86,7 @@ final class ModelReceiver {
 
     private final AgentClock clock;
     private final Map<String, Message> latest = new TreeMap<>();
+
     private int taken;
 
     ModelReceiver(Kind kind, AgentClock clock) {
@@ -131,7 +136,7 @@ final class ModelReceiver {
         return new Transport.Response(clock.wall().plus(dateOffset).truncatedTo(ChronoUnit.SECONDS));
     }
 
-    Future<Void> post(Destination destination, String body, Instant leftAt) {
+    Future<Void> post(Destination destination, String body, Instant leftAt, boolean repeat) {
         sentAt = leftAt;
         requests++;
         if (mode == Mode.DOWN) {
@@ -156,7 +161,11 @@ final class ModelReceiver {
             if ((mode == Mode.DROPS_TRIGGERS && each.severity() != null) || isEndInTheFuture(each)) {
                 continue;
             }
-            latest.put(each.key(), each);
+            Message before = latest.put(each.key(), each);
+            if (repeat && before != null && before.severity() != null) {
+                repeats.add(each);
+                continue;
+            }
             messages.add(each);
             observer.accept(each);
         }

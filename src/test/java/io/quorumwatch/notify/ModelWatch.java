@@ -190,9 +190,11 @@ final class ModelWatch {
         return incident;
     }
 
-    boolean isUnseenAfter(Instant time) { return sight == Sight.UNSEEN && scrapedAt.isAfter(time); }
+    boolean isUnseenAfter(Instant time) {
+        return sight == Sight.UNSEEN && scrapedAt.isAfter(time);
+    }
 
-boolean serves() {
+    boolean serves() {
         return scrapedAt != null && sight == Sight.SERVING;
     }
 

@@ -49,4 +49,19 @@ class MonitoringCheckTest {
                         report, List.of(cluster.snapshot(NOW)), NOW.minusSeconds(incidentAge), NOW))
                 .isEqualTo(running);
     }
+
+    @ParameterizedTest
+    @CsvSource({"m0 m1 m2, 5, true", "m0 m1 m2, 20, false", "m0 m1, 5, false"})
+    void lostSightIsConfirmedOnlyByALaterFailedScrapeOfEveryMember(String failing, int since, boolean confirmed) {
+        WatchPlan plan = Simulation.plan("kv", Map.of());
+        ClusterLedger cluster = new ClusterLedger(plan, Trouble.START);
+        for (String member : failing.split(" ", -1)) {
+            cluster.hear(Profiles.load()
+                    .readerFor(plan.cluster())
+                    .read(Looks.failed(plan.cluster(), member, 10_000, ScrapeFailure.TIMEOUT)));
+        }
+
+        assertThat(MonitoringCheck.haveScrapesFailedSince(cluster.snapshot(NOW), Trouble.START.plusSeconds(since)))
+                .isEqualTo(confirmed);
+    }
 }

@@ -77,7 +77,13 @@ class NotificationSenderVertxTest {
         sender = new NotificationSender(
                 receiver,
                 new ReceiverClient(vertx, time),
-                new DeliveryContext(gate, DeliveryStore.NONE, alert -> Trouble.context(alert.cluster()), time),
+                new DeliveryContext(
+                        "a0",
+                        gate,
+                        DeliveryStore.NONE,
+                        new Simulation(1).agent(),
+                        (alias, cluster) -> Trouble.context(cluster),
+                        time),
                 time,
                 (unused, outcome) -> outcomes.add(outcome));
     }
@@ -97,8 +103,8 @@ class NotificationSenderVertxTest {
     }
 
     private void publish(Incident... incidents) throws Exception {
-        run(() ->
-                Stream.of(incidents).forEach(each -> sender.table().update(each, Trouble.context(each.watched()), 0)));
+        run(() -> Stream.of(incidents)
+                .forEach(each -> sender.reconciler().update(each, Trouble.context(each.watched()), 0)));
     }
 
     private void expect(Outcome outcome) throws Exception {

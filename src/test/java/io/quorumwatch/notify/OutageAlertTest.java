@@ -11,6 +11,8 @@ import io.quorumwatch.notify.ModelReceiver.Mode;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class OutageAlertTest {
 
@@ -19,16 +21,17 @@ class OutageAlertTest {
 
     @Test
     void anOutageHasItsOwnKeyAndLabels() {
+        world.advance(90);
         world.fire("kv", page("quorum-lost"), page("cluster-not-ready"));
         world.advance(2);
 
-        assertThat(keys()).containsExactly("a quorumwatch/kv/outage");
+        assertThat(keys()).containsExactly("a quorumwatch/kv/outage/1767225660");
         assertThat(world.alertmanager.open())
                 .singleElement()
                 .satisfies(
                         alert -> assertThat(alert.json().getJsonObject("labels").getMap())
                                 .containsEntry("outage", "true")
-                                .doesNotContainKey("outage_start")
+                                .containsEntry("outage_start", "2026-01-01T00:01:00Z")
                                 .containsEntry("audience", "on-call")
                                 .containsEntry("severity", "page"));
         assertThat(world.slack.news()).containsExactly("kv page");
@@ -61,7 +64,7 @@ class OutageAlertTest {
         IncidentCondition outage = page("cluster-not-ready");
         world.fire("kv", earlier, outage);
         world.settle();
-        assertThat(keys()).containsExactly("a quorumwatch/kv", "a quorumwatch/kv/outage");
+        assertThat(keys()).containsExactly("a quorumwatch/kv", "a quorumwatch/kv/outage/1767225640");
 
         world.fire("kv", earlier, outage.calmed());
         world.settle();
@@ -80,7 +83,8 @@ class OutageAlertTest {
         world.pagerDuty.mode = Mode.WORKS;
         world.advance(40);
 
-        assertThat(world.pagerDuty.news()).containsExactly("kv resolved", "kv page");
+        assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
+        assertThat(keys()).hasSize(1);
         assertThat(person.byPagerDuty).hasSize(2);
     }
 
@@ -129,6 +133,64 @@ class OutageAlertTest {
                 .singleElement()
                 .matches(alert -> !alert.key().contains("outage_start"));
         assertThat(person.byPagerDuty).hasSize(1);
+    }
+
+    @Test
+    void outagesOfOneMinuteHaveDifferentKeysAndLabels() {
+        world.advance(55);
+        for (int outage = 0; outage < 10; outage++) {
+            world.fire("kv", page("cluster-not-ready"));
+            world.advance(2);
+            world.recover("kv");
+            world.advance(2);
+        }
+
+        for (ModelReceiver pager : List.of(world.pagerDuty, world.alertmanager)) {
+            assertThat(pager.messages.stream()
+                            .filter(each -> each.severity() != null)
+                            .map(Message::key)
+                            .distinct())
+                    .hasSize(10);
+        }
+        assertThat(keys()).isEmpty();
+    }
+
+    @Test
+    void anOpenKeyIsResolvedHoweverManyOutagesPassWhilePagerDutyIsDown() {
+        world.fire("kv", page("cluster-not-ready"));
+        world.settle();
+        world.pagerDuty.mode = Mode.DOWN;
+        for (int outage = 0; outage < 10; outage++) {
+            world.recover("kv");
+            world.advance(60);
+            world.fire("kv", page("cluster-not-ready"));
+        }
+        world.recover("kv");
+
+        world.pagerDuty.mode = Mode.WORKS;
+        world.advance(60);
+
+        assertThat(keys()).isEmpty();
+        assertThat(world.pagerDuty.news()).containsOnly("kv resolved").hasSize(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anOpenAlertKeepsItsIdentityAcrossARestartOrAnUpgrade(boolean upgrade) {
+        world.advance(90);
+        world.releasedAgent = upgrade;
+        world.fire("kv", page("cluster-not-ready"));
+        world.settle();
+        List<String> before = keys();
+
+        world.releasedAgent = false;
+        world.restart(world.agent());
+        world.advance(400);
+
+        assertThat(keys()).isEqualTo(before);
+        assertThat(person.byPagerDuty).hasSize(1);
+        assertThat(world.alertmanager.messages.stream().map(Message::key).distinct())
+                .hasSize(1);
     }
 
     private IncidentCondition page(String condition) {

@@ -88,7 +88,7 @@ class OutagePropertyTest {
                         .matches(Page::outage)
                         .matches(page -> !page.at().isAfter(start.plusSeconds(bound)));
             }
-            assertThat(world.pagerDuty.open()).noneMatch(each -> each.key().endsWith("/outage"));
+            assertThat(world.pagerDuty.open()).noneMatch(each -> each.key().contains("/outage"));
         }
         assertThat(Stream.of(world.slack, world.webhook, world.alertmanager).flatMap(each -> each.messages.stream()))
                 .filteredOn(each -> each.severity() == Severity.WARNING)

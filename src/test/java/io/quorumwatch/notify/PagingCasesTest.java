@@ -54,6 +54,7 @@ class PagingCasesTest {
     @Test
     void independentAgentsShareOnePagerDutyAlert() {
         begin(1, 3, false, false);
+        world.run(60);
 
         world.beginOutage(C0);
         world.run(200);
@@ -66,6 +67,7 @@ class PagingCasesTest {
     @ValueSource(ints = {1, 3})
     void aSilencedPageDoesNotCoverTheOutageThatFollows(int agents) {
         begin(1, agents, false, false);
+        world.run(30);
         world.beginLesserPage(C0, world.agents);
         world.run(30);
         world.person.silencePages();
@@ -86,7 +88,13 @@ class PagingCasesTest {
         world.beginOutage(C0);
         world.run(60);
 
-        assertThat(episodes()).containsExactly((String) null);
+        assertThat(receivers.alertmanager.open())
+                .singleElement()
+                .matches(alert -> !alert.key().contains("outage_start"));
+        assertThat(episodes())
+                .containsExactly(
+                        world.agents.stream().anyMatch(agent -> agent.notifier.link.resetsKeys) ? null : "outage");
+        assertThat(receivers.pagerDuty.open()).extracting(Message::key).containsExactly("a quorumwatch/c0/outage");
     }
 
     @ParameterizedTest
@@ -106,20 +114,20 @@ class PagingCasesTest {
     }
 
     @ParameterizedTest
-@ValueSource(ints = {1000, 1500, 2900})
-void anAgentWhoseClockIsSlightlyAheadResolvesOnTime(int aheadMillis) {
-Simulation simple = new Simulation(1, "kv");
-simple.agent().clockOffset = Duration.ofMillis(aheadMillis);
-simple.fire("kv", Trouble.OUTAGE);
-simple.settle();
+    @ValueSource(ints = {1000, 1500, 2900})
+    void anAgentWhoseClockIsSlightlyAheadResolvesOnTime(int aheadMillis) {
+        Simulation simple = new Simulation(1, "kv");
+        simple.agent().clockOffset = Duration.ofMillis(aheadMillis);
+        simple.fire("kv", Trouble.OUTAGE);
+        simple.settle();
 
-simple.recover("kv");
-simple.advance((int) AlertSuccession.LINGER.toSeconds() + 1);
+        simple.recover("kv");
+        simple.advance((int) AlertSuccession.LINGER.toSeconds() + 1);
 
-assertThat(simple.alertmanager.open()).isEmpty();
-}
+        assertThat(simple.alertmanager.open()).isEmpty();
+    }
 
-@Test
+    @Test
     void aResponseWithAnotherDateMakesTheAgentResendAtOnce() {
         begin(new Layout(1, 1, false, false, 20, Duration.ofMinutes(-10), Duration.ofMinutes(-10)));
         receivers.alertmanager.dateOffset = Duration.ZERO;
@@ -167,19 +175,21 @@ assertThat(simple.alertmanager.open()).isEmpty();
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {true, false})
-void failedConnectionsDoNotRestartTheHoldForLostSight(boolean scrapesEnd) {
-begin(1, 1, false, false);
-if (!scrapesEnd) { receivers.agent().scrapesFailedSince = (cluster, time) -> false; }
-world.resetConnections(List.of(receivers.pagerDuty), 1, 2);
+    @ValueSource(booleans = {true, false})
+    void failedConnectionsDoNotRestartTheHoldForLostSight(boolean scrapesEnd) {
+        begin(1, 1, false, false);
+        if (!scrapesEnd) {
+            receivers.agent().scrapesFailedSince = (cluster, time) -> false;
+        }
+        world.resetConnections(List.of(receivers.pagerDuty), 1, 2);
 
-world.blind(world.agents);
-world.run(ModelWatch.UNSEEN_PENDING_SECONDS + 20);
+        world.blind(world.agents);
+        world.run(ModelWatch.UNSEEN_PENDING_SECONDS + 20);
 
-assertThat(receivers.pagerDuty.news()).containsExactly("c0 page");
-}
+        assertThat(receivers.pagerDuty.news()).containsExactly("c0 page");
+    }
 
-@Test
+    @Test
     void aHeldPageGoesOutWhenItsFaultReturns() {
         begin(1, 1, false, false);
         receivers.pagerDuty.mode = ModelReceiver.Mode.DOWN;
@@ -345,12 +355,13 @@ assertThat(receivers.pagerDuty.news()).containsExactly("c0 page");
         agent.blind = false;
     }
 
-    /** The episode labels of the clusters' pages that Alertmanager has open. */
+    /** The episode labels of the clusters' pages that Alertmanager has open, without the time of an outage. */
     private List<String> episodes() {
         return receivers.alertmanager.open().stream()
                 .filter(alert -> alert.severity().pages() && !alert.cluster().equals("agent"))
                 .map(Message::json)
                 .map(alert -> alert.getJsonObject("labels").getString("alert_episode"))
+                .map(episode -> episode == null ? null : episode.replaceFirst("-\\d+$", ""))
                 .toList();
     }
 }

@@ -14,6 +14,7 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.ReceiverMatch;
 import io.quorumwatch.config.Secret;
+import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import io.quorumwatch.notify.SimulatedCluster.Outage;
@@ -201,7 +202,7 @@ final class RandomHistory {
             case 4, 5 -> cluster.warning = !cluster.warning;
             case 6 -> cluster.breach = !cluster.breach && random.nextBoolean();
             case 7 -> cluster.window = !cluster.window && random.nextBoolean();
-            case 8 -> receiver.mode = pick(List.of(Mode.values()));
+            case 8 -> receiver.mode = pick(List.of(Mode.WORKS, Mode.DOWN, Mode.UNAVAILABLE, Mode.TIMES_OUT));
             case 9 -> receiver.refused.put(cluster.name, pick(STATUSES));
             case 10 -> reload(cluster);
             case 11 -> rearrange(cluster);
@@ -492,13 +493,17 @@ final class RandomHistory {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** An escalated outage continues under another key. That it is open there is checked when the receiver has converged. */
+    /** An outage that got worse continues under a later key. That it is open there is checked when the receiver has converged. */
     private boolean isReplacedByEscalation(Message resolution) {
         Incident open = world.open.get(resolution.cluster());
-        Instant escalatedAt =
-                open == null || open.outage() == null ? null : open.outage().escalatedAt();
-        return escalatedAt != null
-                && resolution.key().contains("/outage")
-                && !resolution.key().endsWith("/" + escalatedAt.getEpochSecond());
+        if (open == null || open.outage() == null || open.outage().escalatedAt() == null) {
+            return false;
+        }
+        OutageIdentity identity =
+                world.identities.get(List.of(open.watched(), open.outage().alertStart()));
+        return resolution.key().contains("/outage")
+                && !resolution
+                        .key()
+                        .endsWith("/" + identity.timeOf(open.outage()).getEpochSecond());
     }
 }

@@ -31,7 +31,7 @@ class ReleasedDeliveriesTest {
     }
 
     @Test
-    void anOpenAlertKeepsItsLabelsAndTheRecordOfItsKey(@TempDir Path journal) throws IOException {
+    void anOpenAlertKeepsItsLabels(@TempDir Path journal) throws IOException {
         Files.copy(
                 Path.of("src/test/resources/released/39af69a8/journal/deliveries.jsonl"),
                 journal.resolve(DeliveryFile.NAME));
@@ -41,7 +41,5 @@ class ReleasedDeliveriesTest {
         assertThat(file.open().orElseThrow().alerts())
                 .isNotEmpty()
                 .allSatisfy(each -> assertThat(AlertText.labels(each.alert())).doesNotContainKey("alert_episode"));
-        assertThat(file.tracks("pagerduty:fd1f6396561f quorumwatch/kv/site=eu/outage"))
-                .isTrue();
     }
 }

@@ -176,7 +176,7 @@ class SharedLabelsTest {
 
     @ParameterizedTest
     @MethodSource("changes")
-    void agentsThatReloadAtDifferentTimesPageOnceAndLeaveNothingOpen(AlertLabels before, AlertLabels after) {
+    void agentsThatReloadAtDifferentTimesPageOnceForEachKeyAndLeaveNothingOpen(AlertLabels before, AlertLabels after) {
         world = new Simulation(2, "kv");
         use(before);
         SimulatedAgent first = world.agent();
@@ -187,7 +187,7 @@ class SharedLabelsTest {
         world.advance(70);
         recover();
 
-        assertThat(world.pagerDuty.news()).containsOnlyOnce("kv page");
+        assertThat(world.pagerDuty.messages).filteredOn(each -> each.severity() != null).extracting(ModelReceiver.Message::key).hasSize(2).doesNotHaveDuplicates();
         assertThat(world.pagerDuty.open()).isEmpty();
     }
 

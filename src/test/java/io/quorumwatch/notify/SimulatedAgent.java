@@ -1,9 +1,10 @@
 package io.quorumwatch.notify;
 
-import java.util.function.BiPredicate;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.Secret;
+import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.incident.activity.ActivitySnapshot;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +47,7 @@ final class SimulatedAgent
 
     Predicate<String> servesLocally = cluster -> true;
     BiPredicate<String, Instant> scrapesFailedSince = (cluster, time) -> false;
-ErrorBarrier barrier = ErrorBarrier.NONE;
+    ErrorBarrier barrier = ErrorBarrier.NONE;
     DeliveryGate gate = this;
     IncidentActivity activity = new IncidentActivity();
     boolean paused;
@@ -62,8 +64,10 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
     private final Map<List<String>, StoredAlert> disk = new LinkedHashMap<>();
     private final Map<List<String>, Optional<StoredAlert>> unwritten = new LinkedHashMap<>();
     private final Map<List<String>, Instant> ownReceipts = new HashMap<>();
-    /** Null until it loses its state: it starts as an agent that has paged for every cluster before. */
-    private Set<String> tracked;
+    private final Set<List<Object>> ownReceiptTimes = new HashSet<>();
+
+    /** The sender syncs the store just before each message, so a request without that is a repeat. */
+    private boolean synced;
 
     private boolean incomplete;
     private int run;
@@ -93,6 +97,7 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
         startedAt = world.time.wall();
         unwritten.clear();
         ownReceipts.clear();
+        ownReceiptTimes.clear();
         dispatcher = new Dispatcher(name, this, this, gate, this, () -> "https://watch.test", this, this::after, this);
         ActivitySnapshot stored = activity.snapshot();
         activity = new IncidentActivity();
@@ -119,20 +124,8 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
     List<StoredAlert> loseState() {
         List<StoredAlert> lost = List.copyOf(disk.values());
         disk.clear();
-        tracked = new HashSet<>();
+
         return lost;
-    }
-
-    @Override
-    public boolean tracks(String key) {
-        return tracked == null || tracked.contains(key);
-    }
-
-    @Override
-    public void track(String key) {
-        if (tracked != null && !diskFull) {
-            tracked.add(key);
-        }
     }
 
     @Override
@@ -181,6 +174,8 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
 
     @Override
     public Future<Response> post(Destination destination, String json) {
+        boolean repeat = !synced;
+        synced = false;
         if (destination.receiver().key().equals(Heartbeat.NAME)) {
             world.heartbeats++;
             return world.heartbeatFails ? Future.failedFuture("status 404") : Future.succeededFuture(Response.UNDATED);
@@ -190,7 +185,7 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
             DeliveryFailure failure = world.mailFailures.get(email.recipient());
             return later(failure == null ? Future.succeededFuture(Response.UNDATED) : Future.failedFuture(failure));
         }
-        return link.post(destination, json);
+        return link.post(destination, json, repeat);
     }
 
     @Override
@@ -217,6 +212,7 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
 
     @Override
     public Future<Void> sync() {
+        synced = true;
         flush();
         return Future.succeededFuture();
     }
@@ -224,9 +220,7 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
     private void flush() {
         incomplete = diskFull && !unwritten.isEmpty();
         if (!diskFull) {
-            if (tracked != null) {
-                disk.values().stream().filter(StoredAlert::opened).forEach(each -> tracked.add(each.remoteKey()));
-            }
+
             unwritten.forEach((key, alert) -> disk.compute(key, (same, before) -> alert.orElse(null)));
             unwritten.clear();
         }
@@ -250,6 +244,27 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
     @Override
     public boolean hasAgentsWithoutOutageIdentity() {
         return world.olderAgents || world.releasedAgent;
+    }
+
+    @Override
+    public boolean hasAgentsThatReuseOutageKeys() {
+        return hasAgentsWithoutOutageIdentity();
+    }
+
+    @Override
+    public OutageIdentity identityOf(String cluster, Outage outage) {
+        return world.identities.get(List.of(cluster, outage.alertStart()));
+    }
+
+    @Override
+    public void shareIdentity(String cluster, Outage outage, OutageIdentity identity) {
+        world.identities.putIfAbsent(List.of(cluster, outage.alertStart()), identity);
+    }
+
+    @Override
+    public boolean hasReceipt(String cluster, String key, Instant time) {
+        List<Object> receipt = List.of(List.of(cluster, key), time);
+        return ownReceiptTimes.contains(receipt) || world.receiptTimes.contains(receipt);
     }
 
     @Override
@@ -284,7 +299,11 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
         if (world.agents.size() > 1 && !cluster.equals(ClusterConfig.AGENT)) {
             List<String> receipt = List.of(cluster, key);
             ownReceipts.merge(receipt, change, Instants::later);
-            var unused = after(500, () -> world.receipts.merge(receipt, change, Instants::later));
+            ownReceiptTimes.add(List.of(receipt, change));
+            var unused = after(500, () -> {
+                world.receipts.merge(receipt, change, Instants::later);
+                world.receiptTimes.add(List.of(receipt, change));
+            });
         }
     }
 
@@ -294,9 +313,11 @@ ErrorBarrier barrier = ErrorBarrier.NONE;
     }
 
     @Override
-public boolean haveScrapesFailedSince(String cluster, Instant time) { return scrapesFailedSince.test(cluster, time); }
+    public boolean haveScrapesFailedSince(String cluster, Instant time) {
+        return scrapesFailedSince.test(cluster, time);
+    }
 
-@Override
+    @Override
     public Map<String, String> stalledRemovals() {
         return stalledRemovals;
     }

@@ -10,6 +10,7 @@ import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
@@ -43,6 +44,8 @@ final class Simulation {
 
     final List<SimulatedAgent> agents = new ArrayList<>();
     final Map<List<String>, Instant> receipts = new HashMap<>();
+    final Set<List<Object>> receiptTimes = new HashSet<>();
+    final Map<List<Object>, OutageIdentity> identities = new HashMap<>();
     final Set<String> notReady = new HashSet<>();
 
     /** The open incidents by cluster, as the journal has them. */
@@ -126,6 +129,8 @@ final class Simulation {
         stoppedAt = time.wall();
         if (live().isEmpty()) {
             receipts.clear();
+            receiptTimes.clear();
+            identities.clear();
         }
     }
 

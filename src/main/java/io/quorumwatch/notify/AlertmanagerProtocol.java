@@ -1,0 +1,248 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.LateAlerts.Hold;
+import io.quorumwatch.notify.Transport.Destination;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Alertmanager identifies alerts by their labels, deduplicates them and lets them expire. So every agent sends it every alert each minute. */
+final class AlertmanagerProtocol implements DeliveryProtocol {
+
+    /** Alertmanager gets every alert again at this interval, as from Prometheus. */
+    static final Duration REPEAT = Duration.ofMinutes(1);
+
+    /** Alertmanager keeps alerts in memory only, so a resolution is repeated for this long. */
+    private static final Duration REPEAT_RESOLVED_FOR = Duration.ofMinutes(5);
+
+    /** Proxies whose clocks differ must not cause an endless series of requests. */
+    private static final Duration MIN_CLOCK_CORRECTION_INTERVAL = Duration.ofSeconds(10);
+
+    private static final int MAX_BATCH = 64;
+
+    private final AlertmanagerIntegration integration;
+    private final Outbox outbox;
+    private final AlertTable table;
+    private final DeliveryContext shared;
+    private final Transport transport;
+    private final LabelSets labelSets;
+    private final ReceiverClock receiverClock;
+    private boolean clockRead;
+    private long nextClockCorrectionNanos;
+
+    AlertmanagerProtocol(AlertmanagerIntegration integration, Outbox outbox, Transport transport) {
+        this.integration = integration;
+        this.outbox = outbox;
+        this.transport = transport;
+        table = outbox.table();
+        shared = outbox.shared();
+        labelSets = new LabelSets(table, outbox.receipts());
+        receiverClock = new ReceiverClock(shared.clock());
+    }
+
+    @Override
+    public Alert adopt(Alert alert) {
+        return labelSets.asSentByFleet(alert);
+    }
+
+    @Override
+    public @Nullable Instant legacyOutageStart(OlderAgents older) {
+        return older.timeInLabels();
+    }
+
+    /** An alert without a record expires. */
+    @Override
+    public boolean needsUnrecordedState(String alias, Channel channel) {
+        return false;
+    }
+
+    @Override
+    public boolean sendsEndedPages() {
+        return true;
+    }
+
+    @Override
+    public Alert prepare(@Nullable Delivery delivery, Alert next) {
+        return AlertNews.refreshed(
+                delivery,
+                labelSets.labelled(delivery, next),
+                outbox.receiver().config().absenceGrace());
+    }
+
+    @Override
+    public void apply(Delivery delivery, Alert next) {
+        if (next.resolved()) {
+            table.remove(delivery);
+            labelSets.end(
+                    delivery,
+                    next.content().at().plus(AlertSuccession.LINGER),
+                    next.content().resolution());
+        } else {
+            labelSets.replace(delivery, next);
+            table.set(delivery, next);
+            reviseIfDue(delivery);
+        }
+    }
+
+    private void reviseIfDue(Delivery delivery) {
+        table.reviseIfDue(delivery, alert -> {
+            Alert next = labelSets.labelled(delivery, AlertNews.withFurtherFaults(alert));
+            labelSets.replace(delivery, next);
+            return next;
+        });
+    }
+
+    @Override
+    public void updated(AlertRules rules) {
+        AlertSuccession succession =
+                new AlertSuccession(table.of(rules.context().alias()));
+        for (Delivery each : succession.deliveries()) {
+            Alert next = succession.reschedule(each, rules);
+            if (!next.content().equals(each.alert().content())) {
+                table.amend(each, next);
+            }
+        }
+    }
+
+    @Override
+    public @Nullable Notification next() {
+        Instant now = shared.clock().wall();
+        table.all().forEach(this::reviseIfDue);
+        outbox.updateHolds(this::hasMessage);
+        List<Delivery> due = outbox.due(this::hasMessage).stream()
+                .filter(each -> each.hold() == Hold.NONE && !succession(each).waits(each, now, shared.nanos()))
+                .toList();
+        return due.isEmpty() ? null : render(batch(due), now);
+    }
+
+    /** An end is not sent ahead of time, because a later one would take precedence. */
+    private boolean hasMessage(Delivery delivery) {
+        Alert alert = delivery.alert();
+        boolean endsLater =
+                alert.resolved() && alert.content().at().isAfter(shared.clock().wall());
+        return !delivery.isUnannounced() && !endsLater;
+    }
+
+    private AlertSuccession succession(Delivery delivery) {
+        return new AlertSuccession(table.of(delivery.alert().alias()));
+    }
+
+    /** After a rejection or repeated failures, alerts are sent singly to find the one that causes them. A cluster's ends share a turn. */
+    private List<Delivery> batch(List<Delivery> due) {
+        Delivery first = due.get(0);
+        return first.isRejected() || first.hasLostItsTurn()
+                ? due.stream()
+                        .filter(each -> each.equals(first) || areEndsOfOneCluster(first, each))
+                        .toList()
+                : due.stream()
+                        .filter(each -> !each.isRejected() && !each.hasLostItsTurn())
+                        .limit(MAX_BATCH)
+                        .flatMap(each -> Stream.concat(succession(each).accepted(shared.nanos()), Stream.of(each)))
+                        .distinct()
+                        // A restarted Alertmanager notifies as soon as it has the first alert of a group.
+                        .sorted(Comparator.comparing(each -> each.alert().resolved()))
+                        .toList();
+    }
+
+    private static boolean areEndsOfOneCluster(Delivery one, Delivery other) {
+        return one.alert().alias().equals(other.alert().alias())
+                && Stream.of(one, other).allMatch(each -> each.alert().resolved() && !each.isRejected());
+    }
+
+    private @Nullable Notification render(List<Delivery> batch, Instant now) {
+        Map<Delivery, Alert> alerts = new LinkedHashMap<>();
+        List<String> bodies = new ArrayList<>();
+        Duration clockOffset = receiverClock.offset();
+        for (Delivery each : batch) {
+            String body = outbox.render(each, context -> integration.render(each.alert(), context, now, clockOffset));
+            if (body != null) {
+                alerts.put(each, each.alert());
+                bodies.add(body);
+            }
+        }
+        return bodies.isEmpty() ? null : new Notification(AlertmanagerIntegration.join(bodies), alerts, null);
+    }
+
+    @Override
+    public void delivered(Notification notification, Transport.Response response, Duration roundTrip) {
+        outbox.succeeded();
+        boolean misdated = observeClock(response, roundTrip);
+        notification.alerts().forEach((delivery, sent) -> {
+            // A resolution with the wrong time may not have ended its alert.
+            if (table.contains(delivery) && !(misdated && sent.resolved())) {
+                complete(delivery, sent);
+            }
+        });
+        if (misdated) {
+            repeatAll();
+        }
+    }
+
+    private void complete(Delivery delivery, Alert sent) {
+        boolean first = !delivery.hasAccepted(sent);
+        delivery.accepted(sent, true, shared.nanos());
+        if (first && !isReplaced(sent)) {
+            labelSets.addReceipt(sent);
+            // An alert that gives way to another one is no resolution of the incident.
+            if (!sent.resolved() || sent.content().resolution() != null) {
+                shared.notified(outbox.receiver(), sent, Integration.Occasion.FIRST, true);
+            }
+        }
+        if (!delivery.isPending()) {
+            delivery.sendAt(shared.nanos() + REPEAT.toNanos());
+        }
+        if (sent.resolved() && !delivery.isPending() && outbox.isOlder(sent, REPEAT_RESOLVED_FOR)) {
+            table.remove(delivery);
+        } else if (first) {
+            table.save(delivery);
+        }
+    }
+
+    private boolean isReplaced(Alert sent) {
+        return sent.resolved()
+                && table.of(sent.alias()).stream()
+                        .anyMatch(each -> !each.alert().resolved()
+                                && each.alert().channel().equals(sent.channel()));
+    }
+
+    @Override
+    public boolean failed(Notification notification, Scope scope, String reason) {
+        outbox.failed(notification, scope, reason);
+        return false;
+    }
+
+    /**
+     * Learns the receiver's time before the first alert. An alert that arrives already expired would start its Alertmanager group, and the
+     * corrected one would then wait for the group's interval.
+     */
+    @Override
+    public void probed(Destination destination) {
+        if (!clockRead) {
+            long began = shared.nanos();
+            var unused = transport.head(destination).onSuccess(response -> {
+                clockRead = true;
+                boolean misdated = observeClock(response, Duration.ofNanos(shared.nanos() - began));
+                if (misdated) {
+                    repeatAll();
+                }
+            });
+        }
+    }
+
+    /** Takes the date of a response. Returns whether the alerts that were sent so far have times by the wrong clock. */
+    private boolean observeClock(Transport.Response response, Duration roundTrip) {
+        return receiverClock.observe(response.date(), roundTrip) && shared.nanos() >= nextClockCorrectionNanos;
+    }
+
+    private void repeatAll() {
+        nextClockCorrectionNanos = shared.nanos() + MIN_CLOCK_CORRECTION_INTERVAL.toNanos();
+        table.all().stream().filter(each -> !each.isRejected()).forEach(each -> each.sendAt(0));
+    }
+}

@@ -1,0 +1,63 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.Transport.Destination;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules by which one kind of receiver is kept up to date. The {@link Reconciler} hands it each change of an alert, and the
+ * {@link NotificationSender} asks it for requests. Confined to the notifier's context.
+ */
+interface DeliveryProtocol {
+
+    /** Returns an alert that another agent has opened, with what the fleet's receipts say of its identity. */
+    default Alert adopt(Alert alert) {
+        return alert;
+    }
+
+    /** Returns the {@link Alert#outageStart} that agents before 0.10.0 send for the incident's outage. */
+    default @Nullable Instant legacyOutageStart(OlderAgents older) {
+        return null;
+    }
+
+    /** Whether the receiver needs this channel's state after the agent has failed to record what it sent. */
+    boolean needsUnrecordedState(String alias, Channel channel);
+
+    /** Whether a page that has ended is still {@linkplain UndeliveredPages sent as firing}, because its resolution would reach nobody. */
+    boolean sendsEndedPages();
+
+    /** Returns the next state of a firing alert as this receiver needs it. The delivery is null if the alert is new. */
+    default Alert prepare(@Nullable Delivery delivery, Alert next) {
+        return next;
+    }
+
+    /** Stores the next state of an alert. */
+    void apply(Delivery delivery, Alert next);
+
+    /** Called when all alerts of a cluster have followed a change of its incident. */
+    void updated(AlertRules rules);
+
+    /** Returns the next request, or null if none is due. */
+    @Nullable
+    Notification next();
+
+    /** Records that the receiver has accepted the request. */
+    void delivered(Notification notification, Transport.Response response, Duration roundTrip);
+
+    /** Records a failure. Returns whether a message that has waited for this one goes next, without a backoff. */
+    boolean failed(Notification notification, Scope scope, String reason);
+
+    /** Called with the receiver's first destination and with each new one, before its alerts move there. */
+    default void useDestination(Destination destination) {}
+
+    /** Called when a probe has connected. */
+    default void probed(Destination destination) {}
+
+    /** Called about once a second while no request is due, in flight or waiting for its retry. */
+    default void idle() {}
+
+    /** Called once a second. */
+    default void tick() {}
+}

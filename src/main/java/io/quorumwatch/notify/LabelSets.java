@@ -1,0 +1,68 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.bus.Resolution;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import org.jspecify.annotations.Nullable;
+
+/** An Alertmanager alert whose severity or labels change ends, and another begins. Each ended alert moves to a slot of its own. */
+record LabelSets(AlertTable table, Receipts receipts) {
+
+    private static final String FAULT_START = "fault-start";
+    private static final String EPISODE_LABEL = "episode-label";
+
+    /** Only a new label set gains the episode label, and only if every agent would add it. Otherwise Alertmanager would notify again. */
+    Alert labelled(@Nullable Delivery delivery, Alert next) {
+        boolean open = delivery != null
+                && !delivery.isUnannounced()
+                && labelSet(delivery.alert()).equals(labelSet(next));
+        return open ? next : next.withEpisodeLabel(!receipts.gate().hasEarlierReleases());
+    }
+
+    /** Ends the delivery's alert if the next one has other labels, and cancels the end of an earlier alert with those labels. */
+    void replace(Delivery delivery, Alert next) {
+        if (!labelSet(delivery.alert()).equals(labelSet(next))) {
+            end(delivery, next.content().at(), null);
+        }
+        Delivery ended = table.get(next.alias(), labelSet(next));
+        if (ended != null) {
+            table.remove(ended);
+        }
+    }
+
+    void end(Delivery delivery, Instant at, @Nullable Resolution resolution) {
+        // If Alertmanager's clock is a moment behind, the end of an alert that it never had would open that alert.
+        boolean withheld = delivery.hold() != LateAlerts.Hold.NONE && delivery.isPending() && !delivery.mayBeOpen();
+        if (delivery.isUnannounced() || withheld) {
+            return;
+        }
+        Alert alert = delivery.alert();
+        table.addOpened(
+                labelSet(alert), alert.resolve(at, resolution, alert.content().causes()));
+    }
+
+    /** Shares a delivery with the labels that the incident does not show, so that an agent that joins sends the same. */
+    void addReceipt(Alert sent) {
+        receipts.add(sent, true);
+        Instant faultStart = sent.faultStart();
+        if (faultStart != null) {
+            receipts.mark(sent, FAULT_START, faultStart);
+        }
+        if (sent.episodeLabel()) {
+            receipts.mark(sent, EPISODE_LABEL, sent.content().openedAt());
+        }
+    }
+
+    /** Returns the alert with the labels that the fleet has sent in its incident. */
+    Alert asSentByFleet(Alert alert) {
+        Instant openedAt = alert.content().openedAt();
+        Instant faultStart = receipts.lastMark(alert, FAULT_START);
+        return alert.withFaultStart(faultStart.isAfter(openedAt) ? faultStart : null)
+                .withEpisodeLabel(
+                        !receipts.lastMark(alert, EPISODE_LABEL).isBefore(openedAt.truncatedTo(ChronoUnit.MILLIS)));
+    }
+
+    private static String labelSet(Alert alert) {
+        return AlertText.labels(alert).toString();
+    }
+}

@@ -1,0 +1,206 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.Transport.Destination;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** PagerDuty keeps an alert open under its key until that is resolved. It gets a trigger, its {@link Repeats} and a resolution. */
+final class PagerDutyProtocol extends SequentialProtocol {
+
+    /** Begins the slot of a resolution that PagerDuty has not accepted when the next outage alert opens. */
+    private static final String EARLIER_OUTAGE = "earlier-outage";
+
+    private static final Logger logger = LoggerFactory.getLogger(PagerDutyProtocol.class);
+
+    private final CrossedRequests crossed = new CrossedRequests();
+    private final KeyReceipts keyReceipts;
+    private final Repeats repeats;
+    private @Nullable Destination destination;
+
+    PagerDutyProtocol(Outbox outbox, Transport transport) {
+        super(outbox);
+        keyReceipts = new KeyReceipts(receipts);
+        repeats = new Repeats(outbox, transport, crossed);
+    }
+
+    @Override
+    public Alert adopt(Alert alert) {
+        if (!alert.outage()) {
+            return alert;
+        }
+        Alert adopted = keyReceipts.underOpenKey(alert);
+        Delivery ended = table.get(alert.alias(), Channel.OUTAGE.key());
+        if (ended != null && !hasSameOutage(ended.alert(), adopted)) {
+            resolveEarlierOutage(ended, adopted);
+        }
+        return adopted;
+    }
+
+    @Override
+    public @Nullable Instant legacyOutageStart(OlderAgents older) {
+        return older.timeInKey();
+    }
+
+    @Override
+    public boolean needsUnrecordedState(String alias, Channel channel) {
+        return true;
+    }
+
+    @Override
+    public boolean sendsEndedPages() {
+        return true;
+    }
+
+    @Override
+    public Alert prepare(@Nullable Delivery delivery, Alert next) {
+        if (delivery == null || !next.outage()) {
+            return next;
+        }
+        if (hasSameOutage(delivery.alert(), next)
+                && !(delivery.isOpened() && delivery.alert().resolved())) {
+            return next;
+        }
+        resolveEarlierOutage(delivery, next);
+        return next.revised(next.content().at());
+    }
+
+    private static boolean hasSameOutage(Alert one, Alert other) {
+        return Objects.equals(one.outageStart(), other.outageStart());
+    }
+
+    /** Frees the delivery for the next outage alert, and keeps the resolution of the one that it had. */
+    private void resolveEarlierOutage(Delivery delivery, Alert next) {
+        Alert before = delivery.alert();
+        Alert resolved = before.resolved()
+                ? before
+                : before.resolve(
+                        next.content().at().minusMillis(1),
+                        null,
+                        before.content().causes());
+        table.save(delivery.splitOff(EARLIER_OUTAGE + "/" + before.outageStart(), resolved));
+    }
+
+    @Override
+    public void apply(Delivery delivery, Alert next) {
+        table.set(delivery, next);
+        table.reviseIfDue(delivery);
+        for (Delivery each : table.of(next.alias())) {
+            if (each.isRetired() && each.alert().channel().equals(next.channel())) {
+                table.set(each, next.withOutageStart(each.alert().outageStart()));
+            }
+        }
+    }
+
+    @Override
+    public void updated(AlertRules rules) {
+        String alias = rules.context().alias();
+        table.limitResolutions(alias);
+        repeats.update(alias, rules.incident());
+        receipts.confirm(table.of(alias));
+    }
+
+    @Override
+    protected void reviseAlerts() {
+        for (Delivery each : crossed.take(table.all(), shared.nanos())) {
+            each.sendHere();
+            if (!each.isPending()) {
+                table.replace(each, each.alert().revised(each.alert().firedAt()));
+            }
+        }
+        table.all().forEach(table::reviseIfDue);
+    }
+
+    /** A resolution that overtook a repeat would leave its key open. That wait ends with the request's timeout. */
+    @Override
+    protected boolean hasMessage(Delivery delivery) {
+        return delivery.isPending() && !(delivery.alert().resolved() && repeats.isInFlight(delivery.alert()));
+    }
+
+    @Override
+    protected boolean hasReceipt(Alert alert) {
+        return keyReceipts.cover(alert);
+    }
+
+    @Override
+    protected void record(Delivery delivery, Alert sent, boolean sentHere) {
+        if (sentHere) {
+            keyReceipts.add(sent);
+        }
+        if (!isReplaced(sent)) {
+            super.record(delivery, sent, sentHere);
+        }
+        repeats.accepted(sent);
+    }
+
+    /** The end of an outage alert says nothing about its channel once a later one is open under another key. */
+    private boolean isReplaced(Alert sent) {
+        Delivery current = table.get(sent.alias(), sent.channel().key());
+        return sent.resolved()
+                && current != null
+                && !current.alert().resolved()
+                && !hasSameOutage(current.alert(), sent);
+    }
+
+    @Override
+    public void delivered(Notification notification, Transport.Response response, Duration roundTrip) {
+        recordRequest(notification);
+        super.delivered(notification, response, roundTrip);
+    }
+
+    @Override
+    public boolean failed(Notification notification, Scope scope, String reason) {
+        if (scope == Scope.UNCERTAIN) {
+            recordRequest(notification);
+        }
+        return super.failed(notification, scope, reason);
+    }
+
+    private void recordRequest(Notification notification) {
+        if (notification.retiredDestination() == null) {
+            notification.alerts().values().forEach(sent -> crossed.ended(sent, shared.nanos()));
+        }
+    }
+
+    @Override
+    public void idle() {
+        if (destination != null) {
+            repeats.sendIfDue(destination);
+        }
+    }
+
+    /** Only the routing key of a trigger can resolve it, so an alert is also followed at its old destination until it resolves. */
+    @Override
+    public void useDestination(Destination next) {
+        destination = next;
+        shared.remember(next);
+        String current = next.fingerprint();
+        for (Delivery each : table.all()) {
+            if (each.isRetired() && each.destination().equals(current)) {
+                table.remove(each);
+            } else if (!each.isRetired()
+                    && !each.destination().isEmpty()
+                    && !each.destination().equals(current)
+                    && !each.isUnannounced()) {
+                table.save(each.retiredCopy());
+            }
+        }
+        table.all().stream()
+                .filter(each -> each.isRetired() && shared.destination(each.destination()) == null)
+                .forEach(this::abandon);
+    }
+
+    /** Routing keys are not stored, so one that was replaced before a restart is gone. */
+    private void abandon(Delivery retired) {
+        logger.atWarn()
+                .addKeyValue("cluster_id", retired.alert().cluster())
+                .addKeyValue("receiver", outbox.receiver().server())
+                .addKeyValue("dedup_key", AlertText.dedupKey(retired.alert()))
+                .log("alert_left_open_with_old_key");
+        table.remove(retired);
+    }
+}

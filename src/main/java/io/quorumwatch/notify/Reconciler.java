@@ -1,0 +1,163 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Outage;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Makes one receiver's {@link AlertTable} follow the incidents. */
+final class Reconciler {
+
+    private final Receiver receiver;
+    private final List<Channel> channels;
+    private final AlertTable table;
+    private final Receipts receipts;
+    private final DeliveryContext shared;
+    private final DeliveryProtocol protocol;
+    private final UndeliveredPages undelivered;
+
+    Reconciler(Outbox outbox, DeliveryProtocol protocol) {
+        this.protocol = protocol;
+        receiver = outbox.receiver();
+        channels = receiver.integration().channels();
+        table = outbox.table();
+        receipts = outbox.receipts();
+        shared = outbox.shared();
+        undelivered = new UndeliveredPages(shared::nanos);
+    }
+
+    /** Makes the cluster's alerts match the latest state of its incident. New ones are not sent before {@code heldUntilNanos}. */
+    void update(Incident incident, ClusterContext context, long heldUntilNanos) {
+        Outage outage = Outage.of(incident);
+        boolean outageApart = outage != null
+                && channels.contains(Channel.OUTAGE)
+                && !olderAgents(incident, context).shareOnCallAlert(outage);
+        boolean outageOpen = openAlert(table.get(context.alias(), Channel.OUTAGE.key())) != null;
+        AlertRules rules = new AlertRules(receiver, incident, context, outageApart, outageOpen);
+        for (Channel channel : channels) {
+            adoptFromFleet(rules, channel);
+            reconcile(rules, channel, heldUntilNanos);
+        }
+        protocol.updated(rules);
+    }
+
+    /** Adds alerts that may be open at the receiver without a record, so that the next update resolves or repeats them. */
+    void assumeOpen(Incident incident, ClusterContext context, List<Channel> audiences) {
+        AlertRules rules = new AlertRules(receiver, incident, context, false, false);
+        for (Channel each : audiences) {
+            Channel channel = channels.contains(Channel.INCIDENT) ? Channel.INCIDENT : each;
+            String slot = slot(channel, incident);
+            if (table.get(context.alias(), slot) == null
+                    && protocol.needsUnrecordedState(context.alias(), channel)
+                    && receiver.routes(
+                            incident.watched(), context.allLabels(), Objects.requireNonNull(each.audience()))) {
+                table.addOpened(slot, rules.adopt(channel, incident.severity(), incident.openedAt()));
+            }
+        }
+    }
+
+    /** Applies the changes that have waited for the delivery of a page. */
+    void resumeDeferredChanges() {
+        table.all().forEach(undelivered::resumeIfDue);
+    }
+
+    private void adoptFromFleet(AlertRules rules, Channel channel) {
+        String alias = rules.context().alias();
+        String slot = slot(channel, rules.incident());
+        Receipts.Receipt sent =
+                openAlert(table.get(alias, slot)) == null ? receipts.open(rules.incident(), channel) : null;
+        if (sent != null && isUnknownHere(sent, alias, channel, slot)) {
+            Alert alert = rules.adopt(channel, sent.severity(), sent.at());
+            table.addOpened(slot, protocol.adopt(identified(alert, rules, null)));
+        }
+    }
+
+    /** Whether another agent opened the alert while this one had no record of it, or after the resolution that this one still holds. */
+    private boolean isUnknownHere(Receipts.Receipt sent, String alias, Channel channel, String slot) {
+        return table.of(alias).stream()
+                .filter(each -> channel.equals(Channel.INCIDENT)
+                        ? each.channel.equals(slot)
+                        : (each.alert.channel().equals(channel) && !each.retired))
+                .allMatch(each ->
+                        each.alert.resolved() && each.alert.content().at().isBefore(sent.at()));
+    }
+
+    private void reconcile(AlertRules rules, Channel channel, long heldUntilNanos) {
+        Incident incident = rules.incident();
+        String slot = slot(channel, incident);
+        Delivery delivery = table.get(rules.context().alias(), slot);
+        Alert next = rules.next(channel, openAlert(delivery));
+        if (next == null) {
+            return;
+        }
+        if (delivery != null) {
+            boolean deferred = protocol.sendsEndedPages()
+                    && undelivered.defers(delivery, next, rules.context().conditions());
+            delivery.deferredChange =
+                    deferred ? new UndeliveredPages.Change(next, () -> update(incident, rules.context(), 0)) : null;
+            if (deferred) {
+                return;
+            }
+        }
+        if (!next.resolved()) {
+            next = protocol.prepare(delivery, identified(next, rules, openAlert(delivery)));
+        }
+        if (delivery == null) {
+            delivery = table.create(slot, next);
+            delivery.heldUntilNanos = heldUntilNanos;
+            delivery.untried = true;
+            delivery.revisedNanos = shared.nanos();
+            protocol.apply(delivery, next);
+        } else if (isContradicted(delivery, next, incident)) {
+            protocol.apply(delivery, next.revised(incident.at()));
+        } else if (!next.equals(delivery.alert)) {
+            protocol.apply(delivery, next);
+        }
+    }
+
+    /** Whether this agent has nothing to send, although the receiver's latest message from the fleet says something else. */
+    private boolean isContradicted(Delivery delivery, Alert next, Incident incident) {
+        return !delivery.isPending()
+                && !delivery.isUnannounced()
+                && !next.resolved()
+                && (next.severity().pages() || !delivery.hasWaitingNews())
+                && receipts.contradict(delivery.alert, incident);
+    }
+
+    /** Returns an outage alert with the identity of its outage, and any other alert unchanged. */
+    private Alert identified(Alert alert, AlertRules rules, @Nullable Alert open) {
+        Outage outage = alert.outage() ? Outage.of(rules.incident()) : null;
+        if (outage == null) {
+            return alert;
+        }
+        Instant time = shared.identities()
+                .identify(alert.alias(), alert.cluster(), outage)
+                .timeOf(outage);
+        return alert.withOutageStart(time != null ? time : legacyOutageStart(rules, open));
+    }
+
+    /** An open alert keeps its identity until the outage's own changes, so that the last upgrade in a fleet wakes nobody. */
+    private @Nullable Instant legacyOutageStart(AlertRules rules, @Nullable Alert open) {
+        Instant start = protocol.legacyOutageStart(olderAgents(rules.incident(), rules.context()));
+        if (open == null) {
+            return start;
+        }
+        boolean unchanged = shared.gate().hasAgentsWithoutOutageIdentity()
+                || Objects.equals(start, protocol.legacyOutageStart(olderAgents(open.content(), rules.context())));
+        return unchanged ? open.outageStart() : start;
+    }
+
+    private OlderAgents olderAgents(Incident incident, ClusterContext context) {
+        return new OlderAgents(shared.gate(), table.of(context.alias()), incident, context.conditions());
+    }
+
+    private static @Nullable Alert openAlert(@Nullable Delivery delivery) {
+        return delivery == null || delivery.alert.resolved() ? null : delivery.alert;
+    }
+
+    private static String slot(Channel channel, Incident incident) {
+        return channel.equals(Channel.INCIDENT) ? incident.id() : channel.key();
+    }
+}
