@@ -216,7 +216,7 @@ final class Dispatcher {
         String subject = failure.subject();
         boolean ofReceiver = failure.condition().equals(Condition.NOTIFIER_FAILING.key());
         return agent.isPresent(failure)
-                && (!ofReceiver || subject == null || receivers.isFailureConfirmed(notified, subject));
+                && (!ofReceiver || subject == null || receivers.isFailureConfirmed(notified, subject, failure.severity().pages()));
     }
 
     /** Stops sending. Completes when no request is in flight. */

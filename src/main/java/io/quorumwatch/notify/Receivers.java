@@ -121,9 +121,7 @@ final class Receivers {
     void check(AgentIncident incident, AgentHealth health, Instant now) {
         senders.forEach((receiver, sender) -> {
             String failure = failure(receiver, sender);
-            if (failure != null) {
-                incident.receiverFails(
-                        name(receiver), failure, sender.outbox().missesPage() && !isCovered(receiver), now);
+            if (failure != null && isCovered(receiver)) { incident.coveredReceiverFails(name(receiver), failure, now); } else if (failure != null) { incident.receiverFails(name(receiver), failure, sender.outbox().missesPage(), now);
             }
         });
         if (heartbeat != null) {
@@ -141,9 +139,9 @@ final class Receivers {
 
     /**
      * Whether the named receiver is known to fail while this one works. When the agent's network returns, the first receiver to be retried
-     * must not hear that the others are failing.
+     * must not hear that the others are failing. For a page, the same goes for the receivers that would cover it.
      */
-    boolean isFailureConfirmed(Receiver notified, String failing) {
+    boolean isFailureConfirmed(Receiver notified, String failing, boolean pages) {
         NotificationSender own = senders.get(notified);
         if (own == null) {
             return false;
@@ -151,9 +149,8 @@ final class Receivers {
         if (heartbeat != null && failing.equals(Heartbeat.NAME)) {
             return heartbeat.attempts().failsUnlike(own.attempts());
         }
-        return senders.entrySet().stream()
-                .anyMatch(each ->
-                        name(each.getKey()).equals(failing) && each.getValue().failsUnlike(own));
+        List<Receiver> mayWork = senders.entrySet().stream().filter(each -> !each.getValue().failsUnlike(own)).map(Map.Entry::getKey).toList();
+return senders.keySet().stream().filter(each -> name(each).equals(failing) && !mayWork.contains(each)).anyMatch(each -> !pages || !coverage.covers(each, mayWork));
     }
 
     /** A dead mailbox or a revoked chat URL keeps failing between incidents, so that it warns once and not with each of them. */
