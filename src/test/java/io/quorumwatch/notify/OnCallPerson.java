@@ -19,8 +19,6 @@ final class OnCallPerson {
     record Page(Instant at, String cluster, boolean outage) {}
 
     private static final Duration GROUP_INTERVAL = Duration.ofSeconds(20);
-    private static final Duration OUTAGE_GROUP_INTERVAL = Duration.ofMinutes(5);
-
     private static final Duration GROUP_WAIT = Duration.ofSeconds(5);
 
     /** An aggregation group of Alertmanager. It holds an alert until the first flush after its end. */
@@ -96,7 +94,7 @@ final class OnCallPerson {
         groups.values().removeIf(group -> group.alerts.isEmpty());
     }
 
-    /** A group notifies of the label sets that its log entry lacks. A silenced alert changes no entry, not even when it resolves. */
+    /** The pager behind Alertmanager has one incident for each group, until that is resolved. A silenced alert sends no resolution. */
     private void flush(List<String> key, Group group, Set<String> firing, Instant now) {
         List<Message> audible = group.alerts.values().stream()
                 .filter(alert -> !isSilenced(alert))
@@ -104,13 +102,13 @@ final class OnCallPerson {
         if (!audible.isEmpty()) {
             Set<String> alerts =
                     audible.stream().map(Message::key).filter(firing::contains).collect(Collectors.toSet());
-            if (!notificationLog.getOrDefault(key, Set.of()).containsAll(alerts)) {
+            if (!alerts.isEmpty() && notificationLog.getOrDefault(key, Set.of()).isEmpty()) {
                 byAlertmanager.add(new Page(now, key.get(0), !key.get(2).isEmpty()));
             }
             notificationLog.put(key, alerts);
         }
         group.alerts.keySet().retainAll(firing);
-        group.flushAt = now.plus(key.get(3).isEmpty() ? GROUP_INTERVAL : OUTAGE_GROUP_INTERVAL);
+        group.flushAt = now.plus(GROUP_INTERVAL);
     }
 
     private static List<String> groupOf(Message alert) {
@@ -119,9 +117,6 @@ final class OnCallPerson {
                 alert.cluster(),
                 labels.getString("audience"),
                 labels.getString("outage", ""),
-                labels.getString("outage_start", ""),
-                labels.containsKey("outage_start")
-                        ? labels.getString("severity") + labels.getString("fault_start", "")
-                        : "");
+                labels.getString("outage_start", ""));
     }
 }

@@ -50,6 +50,7 @@ final class OutageSimulation {
     private final OnCallPerson person;
     private final List<ScrapingAgent> agents;
     private final Disturbance disturbance;
+private String unsharedKey;
     private final List<String> history = new ArrayList<>();
     private final Instant start;
     private int visibleFor;
@@ -96,7 +97,13 @@ final class OutageSimulation {
         }
     }
 
-    private void starve(ScrapingAgent agent) {
+    /** Whether an agent lost its disk so soon after a page that the fleet may not have its identity. The outage then pages again. */
+boolean hasUnsharedPage() { return unsharedKey != null; }
+
+/** The alerts that are open at PagerDuty, except such a page, which a person must close. */
+Stream<ModelReceiver.Message> openAtPagerDuty() { return world.pagerDuty.open().stream().filter(each -> !each.key().equals(unsharedKey)); }
+
+private void starve(ScrapingAgent agent) {
         agent.pause();
         after(5000, agent::resume);
         after(7500, () -> starve(agent));
@@ -106,6 +113,8 @@ final class OutageSimulation {
         agent.kill();
         if (disturbance == Disturbance.REPLACED && agents.size() > 1) {
             agent.wipeDisk();
+Instant justNow = world.time.wall().minusMillis(500);
+if (wakeUps(justNow).get(0) > 0) { unsharedKey = world.pagerDuty.last().key(); }
         }
         after(random.nextInt(15_000), () -> {
             note(agent + " starts");

@@ -194,7 +194,7 @@ class OutageSimulationTest {
                         .anyMatch(downtime -> downtime.length().toSeconds() >= FLAP_SECONDS);
         assertThat(simulation.wakeUps(Instant.MIN))
                 .as("an intermittent fault")
-                .allMatch(count -> count >= 1 && count <= (seemedToLast ? 3 : 2));
+                .allMatch(count -> count >= 1 && count <= (seemedToLast ? 3 : 2) + (simulation.hasUnsharedPage() ? 1 : 0));
     }
 
     private void relapses(int upSeconds) {
@@ -221,7 +221,7 @@ class OutageSimulationTest {
     private void verifyRecovery() {
         up(FLAP_SECONDS + 30 + simulation.tolerance());
         Simulation world = simulation.world;
-        assertThat(world.pagerDuty.open()).noneMatch(each -> each.key().contains("/outage"));
+        assertThat(simulation.openAtPagerDuty()).noneMatch(each -> each.key().contains("/outage"));
         assertThat(world.alertmanager.open()).noneMatch(each -> each.key().contains("outage"));
         assertThat(world.pagerDuty.messages)
                 .as("only a crash loop pages beside the outage")

@@ -371,7 +371,7 @@ final class RandomHistory {
         if (message.severity() == null
                 && before.severity() == Severity.PAGE
                 && receiver.kind == Kind.PAGERDUTY
-                && !isReplacedByEscalation(message)
+                && !isReplacedByLaterAlert(message)
                 && !message.key().endsWith("security")) {
             count("a page ends only after its outage");
             assertThat(before.at().isAfter(notes.outageSince))
@@ -493,10 +493,10 @@ final class RandomHistory {
         return choices.get(random.nextInt(choices.size()));
     }
 
-    /** An outage that got worse continues under a later key. That it is open there is checked when the receiver has converged. */
-    private boolean isReplacedByEscalation(Message resolution) {
+    /** An outage that gets worse or returns is under a later key. That it is open there is checked when the receiver has converged. */
+    private boolean isReplacedByLaterAlert(Message resolution) {
         Incident open = world.open.get(resolution.cluster());
-        if (open == null || open.outage() == null || open.outage().escalatedAt() == null) {
+        if (open == null || open.outage() == null || (!open.outage().open() && open.outage().escalatedAt() == null)) {
             return false;
         }
         OutageIdentity identity =
