@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param firedAt the time of the incident change behind the latest firing revision
  * @param extended whether it reports something that the 80e2604b release does not: a fall in severity, or a fault that outlasted a window
  */
-record Alert(
+public record Alert(
         String alias,
         @Nullable Audience audience,
         boolean outage,
@@ -63,7 +63,7 @@ record Alert(
                 false);
     }
 
-    Channel channel() {
+    public Channel channel() {
         return new Channel(audience, outage);
     }
 
@@ -75,16 +75,16 @@ record Alert(
         return shared.with(labels);
     }
 
-    Severity severity() {
+    public Severity severity() {
         return content.severity();
     }
 
-    boolean resolved() {
+    public boolean resolved() {
         return content.resolved();
     }
 
     /** Returns this alert with a new revision, so that it is sent again. */
-    Alert revised(Instant at) {
+    public Alert revised(Instant at) {
         return new Alert(
                 alias,
                 audience,
@@ -118,7 +118,7 @@ record Alert(
                 extended);
     }
 
-    Alert withFaultStart(@Nullable Instant start) {
+    public Alert withFaultStart(@Nullable Instant start) {
         return new Alert(
                 alias,
                 audience,
@@ -135,7 +135,7 @@ record Alert(
                 extended);
     }
 
-    Alert withEpisodeLabel(boolean next) {
+    public Alert withEpisodeLabel(boolean next) {
         return new Alert(
                 alias,
                 audience,
@@ -169,7 +169,7 @@ record Alert(
                 extended);
     }
 
-    Alert withNews(News next) {
+    public Alert withNews(News next) {
         return new Alert(
                 alias,
                 audience,
@@ -204,11 +204,11 @@ record Alert(
     }
 
     /** Returns this alert resolved; {@code resolution} is null if the incident itself stays open. */
-    Alert resolve(Instant at, @Nullable Resolution resolution, List<RankedCause> causes) {
+    public Alert resolve(Instant at, @Nullable Resolution resolution, List<RankedCause> causes) {
         return resolve(content.withCauses(causes).resolvedAs(resolution, at));
     }
 
-    Alert resolve(Incident resolved) {
+    public Alert resolve(Incident resolved) {
         return new Alert(
                 alias,
                 audience,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param outageApart whether the incident's outage has an alert of its own at this receiver
  * @param outageOpen whether that alert is open. A window does not end it, so it still reports on-call's conditions
  */
-record AlertRules(
+public record AlertRules(
         Receiver receiver, Incident incident, ClusterContext context, boolean outageApart, boolean outageOpen) {
 
     private static final Comparator<IncidentCondition> MOST_SEVERE_FIRST =
@@ -72,7 +72,7 @@ record AlertRules(
     }
 
     /** Returns the alert that another agent has opened with this severity, as far as the incident shows it. */
-    Alert adopt(Channel channel, Severity severity, Instant firedAt) {
+    public Alert adopt(Channel channel, Severity severity, Instant firedAt) {
         List<IncidentCondition> conditions = incident.conditions().stream()
                 .filter(each -> channel.includes(context.conditions().audience(each)))
                 .map(each -> atMost(severity, each))

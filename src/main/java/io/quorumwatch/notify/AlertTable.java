@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The alerts that one receiver should have and what it has accepted of them. Every change goes to the store. */
-final class AlertTable {
+public final class AlertTable {
 
     private static final int MAX_RESOLUTIONS = 4;
     private static final Logger logger = LoggerFactory.getLogger(AlertTable.class);
@@ -31,33 +31,32 @@ final class AlertTable {
         this.nanos = nanos;
     }
 
-    List<Delivery> all() {
+    public List<Delivery> all() {
         List<Delivery> all = new ArrayList<>();
         byAlias.values().forEach(channels -> all.addAll(channels.values()));
         return all;
     }
 
-    List<Delivery> of(String alias) {
+    public List<Delivery> of(String alias) {
         return List.copyOf(byAlias.getOrDefault(alias, Map.of()).values());
     }
 
-    @Nullable
-    Delivery get(String alias, String channel) {
+    public @Nullable Delivery get(String alias, String channel) {
         return byAlias.getOrDefault(alias, Map.of()).get(channel);
     }
 
-    boolean contains(Delivery delivery) {
+    public boolean contains(Delivery delivery) {
         return delivery.equals(get(delivery.alert.alias(), delivery.channel));
     }
 
-    void save(Delivery delivery) {
+    public void save(Delivery delivery) {
         delivery.trackNews(newsRule, nanos.getAsLong());
         byAlias.computeIfAbsent(delivery.alert.alias(), alias -> new LinkedHashMap<>())
                 .put(delivery.channel, delivery);
         store.put(delivery.stored(receiver));
     }
 
-    void remove(Delivery delivery) {
+    public void remove(Delivery delivery) {
         byAlias.computeIfPresent(delivery.alert.alias(), (alias, channels) -> {
             channels.remove(delivery.channel);
             return channels.isEmpty() ? null : channels;
@@ -81,12 +80,12 @@ final class AlertTable {
     }
 
     /** Gives the alert a new revision if it has news that is due. */
-    void reviseIfDue(Delivery delivery) {
+    public void reviseIfDue(Delivery delivery) {
         reviseIfDue(delivery, UnaryOperator.identity());
     }
 
     /** The same, with a change that the revision brings. */
-    void reviseIfDue(Delivery delivery, UnaryOperator<Alert> change) {
+    public void reviseIfDue(Delivery delivery, UnaryOperator<Alert> change) {
         List<String> due = delivery.dueNews(nanos.getAsLong());
         if (!due.isEmpty()) {
             // Every agent saw the alert open at the same time, so they agree on its first message.
@@ -99,7 +98,7 @@ final class AlertTable {
     }
 
     /** Replaces the alert, and schedules it if it has reopened or resolved. */
-    void set(Delivery delivery, Alert next) {
+    public void set(Delivery delivery, Alert next) {
         boolean reopened = delivery.alert.resolved() && !next.resolved();
         replace(delivery, reopened ? next.revised(next.content().at()) : next);
     }
@@ -132,7 +131,7 @@ final class AlertTable {
     }
 
     /** Replaces the alert, and leaves its schedule and its failures as they are. */
-    void amend(Delivery delivery, Alert next) {
+    public void amend(Delivery delivery, Alert next) {
         delivery.alert = next;
         save(delivery);
     }
@@ -151,7 +150,7 @@ final class AlertTable {
     }
 
     /** Adds an alert that the receiver has or may have, or its resolution. */
-    void addOpened(String slot, Alert alert) {
+    public void addOpened(String slot, Alert alert) {
         Delivery delivery = create(slot, alert);
         delivery.opened = true;
         save(delivery);

@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The identity and the readable fields of an alert, which all message formats share. */
-final class AlertText {
+public final class AlertText {
 
     /** With the longest names, this keeps a key within PagerDuty's 255 characters. */
     private static final int MAX_LABELS_IN_KEY = 80;
@@ -50,7 +50,7 @@ final class AlertText {
     }
 
     /** The labels by which Alertmanager identifies it. */
-    static SortedMap<String, String> labels(Alert alert) {
+    public static SortedMap<String, String> labels(Alert alert) {
         SortedMap<String, String> labels = alert.allLabels();
         labels.put("alertname", Notifier.ALERT_NAME);
         labels.put("watched", alert.cluster().equals(ClusterConfig.AGENT) ? ClusterConfig.AGENT : alert.alias());
@@ -89,7 +89,7 @@ final class AlertText {
                 + (faultStart == null ? "" : "-worse-" + faultStart.getEpochSecond());
     }
 
-    static SortedMap<String, String> annotations(Alert alert, ClusterContext context) {
+    public static SortedMap<String, String> annotations(Alert alert, ClusterContext context) {
         Incident content = alert.content();
         SortedMap<String, String> annotations = context.conditions()
                 .summarize(

@@ -11,17 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param audience null for the whole incident
  * @param outage whether it is on-call's alert for an outage, which has an identity of its own
  */
-record Channel(@Nullable Audience audience, boolean outage) {
+public record Channel(@Nullable Audience audience, boolean outage) {
 
     static final Channel INCIDENT = new Channel(null, false);
-    static final Channel OUTAGE = new Channel(Audience.ON_CALL, true);
-    static final Channel ON_CALL = of(Audience.ON_CALL);
+    public static final Channel OUTAGE = new Channel(Audience.ON_CALL, true);
+    public static final Channel ON_CALL = of(Audience.ON_CALL);
 
     static final List<Channel> AUDIENCES =
             Stream.of(Audience.values()).map(Channel::of).toList();
 
     /** The outage comes first, because the on-call alert yields to it. */
-    static final List<Channel> OUTAGE_AND_AUDIENCES =
+    public static final List<Channel> OUTAGE_AND_AUDIENCES =
             Stream.concat(Stream.of(OUTAGE), AUDIENCES.stream()).toList();
 
     static Channel of(Audience audience) {

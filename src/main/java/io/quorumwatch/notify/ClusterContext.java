@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param previous the content of the message that this one updates, if the receiver is known to have it
  * @param endedAt when the alert ended, if it is sent as firing all the same; see {@link UndeliveredPages}
  */
-record ClusterContext(
+public record ClusterContext(
         String alias,
         ConditionLookup conditions,
         Map<String, String> labels,
@@ -36,7 +36,7 @@ record ClusterContext(
         @Nullable Incident previous,
         @Nullable Instant endedAt) {
 
-    static final String INCIDENT_URL = "incident_url";
+    public static final String INCIDENT_URL = "incident_url";
     static final String RUNBOOK_URL = "runbook_url";
 
     static ClusterContext of(

@@ -11,7 +11,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One alert and how far its receiver has got with it. Only {@link #stored} survives a restart. Times are in nanoseconds since the start. */
-final class Delivery {
+public final class Delivery {
 
     /** Identifies it among the deliveries of its receiver and alias. */
     final String channel;
@@ -146,7 +146,7 @@ final class Delivery {
         return copy;
     }
 
-    Alert alert() {
+    public Alert alert() {
         return alert;
     }
 
@@ -154,11 +154,11 @@ final class Delivery {
         return channel;
     }
 
-    boolean isOpened() {
+    public boolean isOpened() {
         return opened;
     }
 
-    boolean mayBeOpen() {
+    public boolean mayBeOpen() {
         return mayBeOpen;
     }
 
@@ -178,7 +178,7 @@ final class Delivery {
         return destination;
     }
 
-    LateAlerts.Hold hold() {
+    public LateAlerts.Hold hold() {
         return hold;
     }
 
@@ -186,15 +186,15 @@ final class Delivery {
         return revisedNanos;
     }
 
-    boolean isRejected() {
+    public boolean isRejected() {
         return rejection != null;
     }
 
-    boolean hasLostItsTurn() {
+    public boolean hasLostItsTurn() {
         return failures >= Outbox.ATTEMPTS_PER_TURN;
     }
 
-    boolean hasAccepted(Alert sent) {
+    public boolean hasAccepted(Alert sent) {
         return delivered == sent.revision();
     }
 
@@ -202,11 +202,11 @@ final class Delivery {
         return sentNanos != null && sentNanos > nanos;
     }
 
-    boolean awaitsReevaluation(long nanos) {
+    public boolean awaitsReevaluation(long nanos) {
         return nanos < heldUntilNanos;
     }
 
-    boolean isPending() {
+    public boolean isPending() {
         return alert.revision() != delivered && (!retired || alert.resolved());
     }
 
@@ -242,7 +242,7 @@ final class Delivery {
     }
 
     /** Whether nothing about it has been news yet. */
-    boolean isUnannounced() {
+    public boolean isUnannounced() {
         return !opened && alert.revision() == 0;
     }
 
@@ -263,12 +263,12 @@ final class Delivery {
     }
 
     /** "Is down" is not sent as a warning while its page is seconds away. The wait is bounded, because a user can turn that page off. */
-    boolean awaitsOutagePage(long nanos) {
+    public boolean awaitsOutagePage(long nanos) {
         return downSinceNanos != null && nanos - downSinceNanos < NewsRule.OUTAGE_PAGE_WITHIN.toNanos();
     }
 
     /** Records that the receiver has this revision, from this agent or from another. */
-    void accepted(Alert sent, boolean sentHere, long nanos) {
+    public void accepted(Alert sent, boolean sentHere, long nanos) {
         UndeliveredPages.onAccepted(this, sent, nanos);
         delivered = sent.revision();
         mustSendHere &= isPending();
@@ -289,7 +289,7 @@ final class Delivery {
         rejection = null;
     }
 
-    void sendAt(long nanos) {
+    public void sendAt(long nanos) {
         dueNanos = nanos;
     }
 

@@ -13,7 +13,7 @@ import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** What all outboxes and senders of a {@link Dispatcher} share. */
-final class DeliveryContext {
+public final class DeliveryContext {
 
     private final String agentName;
     private final DeliveryGate gate;
@@ -71,7 +71,7 @@ final class DeliveryContext {
     }
 
     /** Adds an accepted message to its incident's timeline. A receiver that gets every change appears once for each status. */
-    void notified(Receiver receiver, Alert alert, Integration.Occasion occasion, boolean everyChange) {
+    public void notified(Receiver receiver, Alert alert, Integration.Occasion occasion, boolean everyChange) {
         String recipient = receiver.integration().displayName();
         String address = recipient.isEmpty() ? names.getOrDefault(receiver, receiver.server()) : recipient;
         // The names of receivers that share a server already have their kind.
@@ -125,12 +125,12 @@ final class DeliveryContext {
         return destinations.get(fingerprint);
     }
 
-    AgentClock clock() {
+    public AgentClock clock() {
         return clock;
     }
 
     /** The time since the start. It is never negative, so values can be compared directly. */
-    long nanos() {
+    public long nanos() {
         return clock.nanos() - startNanos;
     }
 }

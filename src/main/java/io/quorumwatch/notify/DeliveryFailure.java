@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A failed delivery. The message contains no secret. */
-final class DeliveryFailure extends Exception {
+public final class DeliveryFailure extends Exception {
 
     private static final long serialVersionUID = 1;
 
@@ -15,7 +15,7 @@ final class DeliveryFailure extends Exception {
     private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(10);
 
     /** What the failure says about the message. */
-    enum Scope {
+    public enum Scope {
         /** The receiver is unreachable, so it has not seen the message. */
         RECEIVER,
         /** The message may be the reason, as with a timeout or any other error status. */

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * The rules by which one kind of receiver is kept up to date. The {@link Reconciler} hands it each change of an alert, and the
  * {@link NotificationSender} asks it for requests. Confined to the notifier's context.
  */
-interface DeliveryProtocol {
+public interface DeliveryProtocol {
 
     /** Returns an alert that another agent has opened, with what the fleet's receipts say of its identity. */
     default Alert adopt(Alert alert) {

@@ -11,7 +11,7 @@ import java.util.Map;
  * All that the pipeline knows of one kind of receiver: its delivery protocol, what a message looks like, and how it is posted. The defaults
  * suit a service that shows each message to people.
  */
-interface Integration {
+public interface Integration {
 
     /** Why a firing alert is sent. */
     enum Occasion {

@@ -16,10 +16,10 @@ import org.jspecify.annotations.Nullable;
  * Holds a message that would open or raise an alert for a fault that may be over. A held message goes out as soon as its fault is seen
  * again, and is replaced by the resolution otherwise. Every hold has a limit, which no later failure restarts.
  */
-final class LateAlerts {
+public final class LateAlerts {
 
     /** Why a delivery is held. */
-    enum Hold {
+    public enum Hold {
         NONE,
         /** Its conditions only wait for their recovery period, which is the limit. */
         RECOVERING,

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param latest those of its latest message
  * @param earlier those of its recent messages, oldest first
  */
-record News(Set<String> current, Set<String> latest, List<String> earlier) {
+public record News(Set<String> current, Set<String> latest, List<String> earlier) {
 
     static final News NONE = new News(Set.of(), Set.of(), List.of());
 
@@ -57,12 +57,12 @@ record News(Set<String> current, Set<String> latest, List<String> earlier) {
     }
 
     /** Whether it was recorded by this release, and not assumed or restored from an earlier one. */
-    boolean hasStatements() {
+    public boolean hasStatements() {
         return latest.contains(Statement.SEVERITY.key(Severity.INFO.word()));
     }
 
     /** Returns the statements that have begun or ended since the latest message. */
-    List<String> differences() {
+    public List<String> differences() {
         return Stream.concat(current.stream(), latest.stream())
                 .filter(key -> current.contains(key) != latest.contains(key))
                 .toList();

@@ -9,5 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param alerts the revisions that it contains; more than one only for Alertmanager
  * @param retiredDestination the fingerprint of the earlier destination that it must go to; null for the current one
  */
-record Notification(
+public record Notification(
         String body, Map<Delivery, Alert> alerts, @Nullable String retiredDestination) {}

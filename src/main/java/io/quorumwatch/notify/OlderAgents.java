@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deliveries the cluster's alerts at one receiver
  */
-record OlderAgents(DeliveryGate gate, List<Delivery> deliveries, Incident incident, ConditionLookup lookup) {
+public record OlderAgents(DeliveryGate gate, List<Delivery> deliveries, Incident incident, ConditionLookup lookup) {
 
     /** Whether the outage is part of the on-call alert. Before 0.5.0 it always was. It stays in the alert in which it began. */
     boolean shareOnCallAlert(Outage outage) {
@@ -35,8 +35,7 @@ record OlderAgents(DeliveryGate gate, List<Delivery> deliveries, Incident incide
     }
 
     /** The label {@code outage_start}, which a repeated outage has too. */
-    @Nullable
-    Instant timeInLabels() {
+    public @Nullable Instant timeInLabels() {
         if (gate.hasAgentsWithoutOutageIdentity()) {
             return startAfterResolution();
         }

@@ -14,7 +14,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What every {@link DeliveryProtocol} shares for one receiver: its alerts and receipts, their holds and order, and their failures. */
-final class Outbox {
+public final class Outbox {
 
     /** A resolution that the receiver keeps rejecting is dropped after this long. */
     static final Duration RETRY_RESOLVED_FOR = Duration.ofDays(1);
@@ -48,15 +48,15 @@ final class Outbox {
         late = new LateAlerts(receiver, attempts, shared);
     }
 
-    AlertTable table() {
+    public AlertTable table() {
         return table;
     }
 
-    Receiver receiver() {
+    public Receiver receiver() {
         return receiver;
     }
 
-    Receipts receipts() {
+    public Receipts receipts() {
         return receipts;
     }
 
@@ -68,12 +68,12 @@ final class Outbox {
         return late;
     }
 
-    DeliveryContext shared() {
+    public DeliveryContext shared() {
         return shared;
     }
 
     /** Brings the holds up to date, for an outbox in which these deliveries have something to send. */
-    void updateHolds(Predicate<Delivery> hasMessage) {
+    public void updateHolds(Predicate<Delivery> hasMessage) {
         for (Delivery each : table.all()) {
             late.update(each);
             if (hasMessage.test(each) && isConfirmedAfterRestart(each)) {
@@ -83,7 +83,7 @@ final class Outbox {
     }
 
     /** Returns those deliveries that wait for no timer, the most urgent first. Their {@link Delivery#hold} still applies. */
-    List<Delivery> due(Predicate<Delivery> hasMessage) {
+    public List<Delivery> due(Predicate<Delivery> hasMessage) {
         long nanos = shared.nanos();
         return table.all().stream()
                 .filter(hasMessage)
@@ -98,8 +98,7 @@ final class Outbox {
     }
 
     /** Returns null if the message cannot be formatted. It is then put aside like a rejected one, so that the others go on. */
-    @Nullable
-    String render(Delivery delivery, Function<ClusterContext, String> format) {
+    public @Nullable String render(Delivery delivery, Function<ClusterContext, String> format) {
         Alert alert = delivery.alert;
         ClusterContext context = shared.context(alert).ended(delivery.endedAt());
         Optional<String> body = context.conditions()
@@ -115,14 +114,14 @@ final class Outbox {
     }
 
     /** Records that the receiver works. Messages that had lost their turn get one more attempt in their proper place. */
-    void succeeded() {
+    public void succeeded() {
         failuresInARow = 0;
         table.all().stream()
                 .filter(each -> each.rejection == null)
                 .forEach(each -> each.failures = Math.min(each.failures, ATTEMPTS_PER_TURN - 1));
     }
 
-    void failed(Notification notification, Scope scope, String reason) {
+    public void failed(Notification notification, Scope scope, String reason) {
         if (scope == Scope.REJECTED) {
             rejected(notification, reason);
         } else {
@@ -193,7 +192,7 @@ final class Outbox {
                         each.hold == Hold.UNCONFIRMED || (each.hold == Hold.RECOVERING && attempts.isFailing()));
     }
 
-    boolean isOlder(Alert resolved, Duration age) {
+    public boolean isOlder(Alert resolved, Duration age) {
         return !resolved.content().at().plus(age).isAfter(shared.clock().wall());
     }
 }

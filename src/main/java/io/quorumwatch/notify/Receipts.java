@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * <p>{@code RECEIVER} is the {@link Receiver#id}. Earlier releases use the {@link Receiver#key}, which a reload can pass to another receiver.
  * Each receipt is also written under that key and marked as claimed, and only unclaimed ones are read from there.
  */
-record Receipts(Receiver receiver, DeliveryGate gate) {
+public record Receipts(Receiver receiver, DeliveryGate gate) {
 
     private static final String RESOLVED = "resolved";
     private static final String WHOLE_CHANGE = "";
@@ -85,12 +85,12 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Shares a time that a protocol keeps for the alert's channel, under a name of its own. */
-    void mark(Alert alert, String name, Instant time) {
+    public void mark(Alert alert, String name, Instant time) {
         gate.delivered(alert.cluster(), receiver.id() + key(alert.channel(), name), time);
     }
 
     /** Returns the latest time that was {@linkplain #mark marked}, or {@link Instant#MIN}. */
-    Instant lastMark(Alert alert, String name) {
+    public Instant lastMark(Alert alert, String name) {
         return gate.lastDelivery(alert.cluster(), receiver.id() + key(alert.channel(), name));
     }
 
@@ -125,7 +125,7 @@ record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Records a delivery. One of this agent becomes the latest, even if the other side of a split has a later receipt. */
-    void add(Alert alert, boolean sentHere) {
+    public void add(Alert alert, boolean sentHere) {
         Channel channel = alert.channel();
         Instant at = alert.content().at();
         if (channel.equals(Channel.INCIDENT)) {

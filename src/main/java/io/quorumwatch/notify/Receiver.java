@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param sharesUrl whether another receiver has the same URL, in which case the key depends on their order
  * @param source a fingerprint of its URL and secret settings, which identifies it when its routing changes
  */
-record Receiver(String id, String key, boolean sharesUrl, String source, ReceiverConfig config) {
+public record Receiver(String id, String key, boolean sharesUrl, String source, ReceiverConfig config) {
 
     /** The preset of ntfy is not among them, because its priority can wake people. */
     private static final Set<String> CHAT_PRESETS = Set.of("discord", "google-chat", "mattermost", "teams", "telegram");
@@ -119,7 +120,7 @@ record Receiver(String id, String key, boolean sharesUrl, String source, Receive
         };
     }
 
-    /** People read what Alertmanager passes on, so it has their rule. {@link AlertNews} sends it the other changes too. */
+    /** People read what Alertmanager passes on, so it has their rule. {@code AlertNews} sends it the other changes too. */
     NewsRule newsRule() {
         return new NewsRule(
                 config.allChanges(),

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The kinds of statement that a receiver must hear about. Whatever else changes in an incident is no news. */
-enum Statement {
+public enum Statement {
     /** The alert is at least this severe. */
     SEVERITY,
     /** Something pages this audience. */
@@ -63,7 +63,7 @@ enum Statement {
     static final Set<Statement> OF_DIAGNOSIS = Set.of(CAUSE, UNEXPLAINED, LINGERING, ABSENT_AGAIN);
 
     /** Returns the key under which this statement about the subject is compared and stored. */
-    String key(String subject) {
+    public String key(String subject) {
         return name() + ":" + subject;
     }
 
@@ -72,7 +72,7 @@ enum Statement {
     }
 
     /** Returns the kind of a key; null for one that an earlier release stored. */
-    static @Nullable Statement kindOf(String key) {
+    public static @Nullable Statement kindOf(String key) {
         return BY_NAME.get(key.substring(0, Math.max(0, key.indexOf(':'))));
     }
 

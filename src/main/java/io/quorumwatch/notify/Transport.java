@@ -7,7 +7,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Sends single requests to receivers. Every call has a deadline, and no failure message contains a secret. */
-interface Transport {
+public interface Transport {
 
     /** A receiver's current URL and its signing secret, routing key or password, which is empty if it has none. */
     record Destination(Receiver receiver, URI url, String secret) {

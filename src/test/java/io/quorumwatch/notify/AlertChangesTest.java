@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import static io.quorumwatch.notify.Trouble.BREACH;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static io.quorumwatch.notify.Trouble.WARNING;

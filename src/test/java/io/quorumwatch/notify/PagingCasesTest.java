@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.alertmanager.AlertSuccession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.IncidentCondition;

@@ -1,5 +1,13 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.alertmanager;
 
+import io.quorumwatch.notify.Transport;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.DeliveryProtocol;
+import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
@@ -15,10 +23,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Posts alerts to Alertmanager's API, as Prometheus does. */
-final class AlertmanagerIntegration implements Integration {
+public final class AlertmanagerIntegration implements Integration {
 
     /** An alert that is not repeated ends after this, so an agent that is gone leaves none behind. */
-    static final Duration EXPIRY = AlertmanagerProtocol.REPEAT.multipliedBy(4);
+    public static final Duration EXPIRY = AlertmanagerProtocol.REPEAT.multipliedBy(4);
 
     /** Alertmanager ignores an end that is in its future, and {@link ReceiverClock} cannot measure a difference of up to this much. */
     private static final Duration END_MARGIN = Duration.ofSeconds(3);
@@ -32,7 +40,7 @@ final class AlertmanagerIntegration implements Integration {
      * The offset may be a proxy's and not Alertmanager's, so the times must be right by either clock: a firing alert ends by the later one,
      * and a resolved alert by the earlier one.
      */
-    String render(Alert alert, ClusterContext context, Instant now, Duration clockOffset) {
+    public String render(Alert alert, ClusterContext context, Instant now, Duration clockOffset) {
         Incident content = alert.content();
         Duration toEarlier = clockOffset.isNegative() ? clockOffset : Duration.ZERO;
         Duration toLater = clockOffset.minus(toEarlier);
@@ -108,7 +116,7 @@ final class AlertmanagerIntegration implements Integration {
     }
 
     /** Joins rendered alerts into one request. */
-    static String join(List<String> messages) {
+    public static String join(List<String> messages) {
         return "[" + String.join(",", messages) + "]";
     }
 

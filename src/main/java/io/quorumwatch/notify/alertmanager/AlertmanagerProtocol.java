@@ -1,5 +1,17 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.alertmanager;
 
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.AlertTable;
+import io.quorumwatch.notify.OlderAgents;
+import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.Transport;
+import io.quorumwatch.notify.AlertRules;
+import io.quorumwatch.notify.Notification;
+import io.quorumwatch.notify.DeliveryContext;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.DeliveryProtocol;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.LateAlerts.Hold;
 import io.quorumwatch.notify.Transport.Destination;

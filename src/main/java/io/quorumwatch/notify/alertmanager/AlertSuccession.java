@@ -1,5 +1,10 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.alertmanager;
 
+import io.quorumwatch.notify.AlertRules;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.LateAlerts;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -18,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deliveries the cluster's alerts, firing and ended
  */
-record AlertSuccession(List<Delivery> deliveries) {
+public record AlertSuccession(List<Delivery> deliveries) {
 
     /** Gives the generated Prometheus alerts for the same fault time to end, because this alert inhibits them. */
-    static final Duration LINGER = Duration.ofSeconds(15);
+    public static final Duration LINGER = Duration.ofSeconds(15);
 
     /** How long an ended outage waits for the members' recovery periods, so that one message can report the whole recovery. */
     private static final Duration MAX_LINGER = Duration.ofMinutes(1);

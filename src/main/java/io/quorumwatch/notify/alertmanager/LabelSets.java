@@ -1,5 +1,11 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.alertmanager;
 
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.AlertTable;
+import io.quorumwatch.notify.Receipts;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.LateAlerts;
 import io.quorumwatch.bus.Resolution;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
