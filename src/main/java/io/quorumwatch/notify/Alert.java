@@ -67,11 +67,11 @@ public record Alert(
         return new Channel(audience, outage);
     }
 
-    String cluster() {
+    public String cluster() {
         return content.watched();
     }
 
-    SortedMap<String, String> allLabels() {
+    public SortedMap<String, String> allLabels() {
         return shared.with(labels);
     }
 
@@ -101,7 +101,7 @@ public record Alert(
                 extended);
     }
 
-    Alert withOutageStart(@Nullable Instant start) {
+    public Alert withOutageStart(@Nullable Instant start) {
         return new Alert(
                 alias,
                 audience,

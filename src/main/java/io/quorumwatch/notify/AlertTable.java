@@ -104,7 +104,7 @@ public final class AlertTable {
     }
 
     /** Replaces the alert, and schedules it if it has a new revision. */
-    void replace(Delivery delivery, Alert next) {
+    public void replace(Delivery delivery, Alert next) {
         Alert before = delivery.alert;
         boolean reopened = before.resolved() && !next.resolved();
         if (next.resolved() || AlertRules.hasNewSymptom(before.content(), next.content())) {
@@ -157,7 +157,7 @@ public final class AlertTable {
     }
 
     /** Bounds a cluster's waiting resolutions of alerts that the receiver has never accepted. */
-    void limitResolutions(String alias) {
+    public void limitResolutions(String alias) {
         List<Delivery> unseen = of(alias).stream()
                 .filter(each -> each.alert.resolved() && !each.opened && !each.retired)
                 .toList();

@@ -33,7 +33,7 @@ public final class AlertText {
     private AlertText() {}
 
     /** Has no incident id, so that agents can agree on it even when they cannot reach each other. */
-    static String dedupKey(Alert alert) {
+    public static String dedupKey(Alert alert) {
         Channel channel = alert.channel();
         Instant outageStart = alert.outageStart();
         return "quorumwatch/" + alert.alias() + installation(alert)
@@ -42,7 +42,7 @@ public final class AlertText {
     }
 
     /** Returns the part of the deduplication key that holds {@code notify.labels}, such as {@code /env=prod,site=eu}; empty without any. */
-    static String installation(Alert alert) {
+    public static String installation(Alert alert) {
         String text = alert.shared().installation().entrySet().stream()
                 .map(label -> label.getKey() + "=" + URLEncoder.encode(label.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining(","));

@@ -33,7 +33,7 @@ public record Channel(@Nullable Audience audience, boolean outage) {
     }
 
     /** Its name in stored deliveries, receipts and deduplication keys; empty for the whole incident. */
-    String key() {
+    public String key() {
         return outage ? "outage" : audience == null ? "" : audience.word();
     }
 }

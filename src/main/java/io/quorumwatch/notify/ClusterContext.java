@@ -37,7 +37,7 @@ public record ClusterContext(
         @Nullable Instant endedAt) {
 
     public static final String INCIDENT_URL = "incident_url";
-    static final String RUNBOOK_URL = "runbook_url";
+    public static final String RUNBOOK_URL = "runbook_url";
 
     static ClusterContext of(
             String alias, String cluster, @Nullable WatchPlan plan, @Nullable String baseUrl, @Nullable URI runbook) {

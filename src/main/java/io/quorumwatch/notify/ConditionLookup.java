@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param plan null if the cluster is not configured; the built-in definitions apply then
  * @param barrier guards the texts that are derived from them
  */
-record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
+public record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
 
     /** Returns something derived from the incident's summary, or the fallback if that throws. */
     <T> T summarize(Incident incident, Function<IncidentSummary, T> use, Supplier<T> fallback) {

@@ -128,7 +128,7 @@ public final class Delivery {
     }
 
     /** Returns a delivery for the resolution of its alert, which frees this one for an alert that the receiver does not know yet. */
-    Delivery splitOff(String slot, Alert resolved) {
+    public Delivery splitOff(String slot, Alert resolved) {
         Delivery earlier = new Delivery(slot, resolved);
         earlier.opened = opened || mayBeOpen;
         earlier.destination = destination;
@@ -139,7 +139,7 @@ public final class Delivery {
     }
 
     /** Returns a delivery that stays at the present destination when this one moves to another. */
-    Delivery retiredCopy() {
+    public Delivery retiredCopy() {
         Delivery copy = new Delivery(channel + "@" + destination, alert);
         copy.destination = destination;
         copy.retired = true;
@@ -162,7 +162,7 @@ public final class Delivery {
         return mayBeOpen;
     }
 
-    boolean isRetired() {
+    public boolean isRetired() {
         return retired;
     }
 
@@ -174,7 +174,7 @@ public final class Delivery {
         return reportsEnd;
     }
 
-    String destination() {
+    public String destination() {
         return destination;
     }
 
@@ -293,7 +293,7 @@ public final class Delivery {
         dueNanos = nanos;
     }
 
-    void sendHere() {
+    public void sendHere() {
         mustSendHere = true;
     }
 

@@ -66,7 +66,7 @@ public final class DeliveryContext {
         return confirmedFailures.test(receiver, failure);
     }
 
-    boolean isAcknowledged(Alert alert) {
+    public boolean isAcknowledged(Alert alert) {
         return activity.isAcknowledged(alert.cluster());
     }
 
@@ -88,7 +88,7 @@ public final class DeliveryContext {
         }
     }
 
-    DeliveryGate gate() {
+    public DeliveryGate gate() {
         return gate;
     }
 
@@ -100,11 +100,11 @@ public final class DeliveryContext {
         return store;
     }
 
-    ClusterContext context(Alert alert) {
+    public ClusterContext context(Alert alert) {
         return context(alert.alias(), alert.cluster());
     }
 
-    ClusterContext context(String alias, String cluster) {
+    public ClusterContext context(String alias, String cluster) {
         return contexts.apply(alias, cluster);
     }
 
@@ -116,12 +116,11 @@ public final class DeliveryContext {
         return identities;
     }
 
-    void remember(Destination destination) {
+    public void remember(Destination destination) {
         destinations.put(destination.fingerprint(), destination);
     }
 
-    @Nullable
-    Destination destination(String fingerprint) {
+    public @Nullable Destination destination(String fingerprint) {
         return destinations.get(fingerprint);
     }
 

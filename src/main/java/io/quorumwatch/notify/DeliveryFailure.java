@@ -48,12 +48,12 @@ public final class DeliveryFailure extends Exception {
         return conclusive;
     }
 
-    Scope scope() {
+    public Scope scope() {
         return scope;
     }
 
     /** The minimum wait before the next request. */
-    Duration retryAfter() {
+    public Duration retryAfter() {
         return retryAfter;
     }
 

@@ -31,7 +31,7 @@ public final class LateAlerts {
     }
 
     /** Keeps the first good connection of one message's hold, from which its limit counts. */
-    static final class HoldTimer {
+    public static final class HoldTimer {
         private @Nullable Long beganNanos;
         private @Nullable Long connectedNanos;
 
@@ -48,7 +48,7 @@ public final class LateAlerts {
             return connectedNanos;
         }
 
-        void reset() {
+        public void reset() {
             beganNanos = null;
             connectedNanos = null;
         }
@@ -92,7 +92,7 @@ public final class LateAlerts {
     }
 
     /** Advances the timer of a message about this alert, and returns whether the message is {@link Hold#UNCONFIRMED}. */
-    Hold advance(HoldTimer timer, Alert alert) {
+    public Hold advance(HoldTimer timer, Alert alert) {
         if (alert.cluster().equals(ClusterConfig.AGENT)) {
             return advanceForOwnFailure(timer, alert);
         }

@@ -28,8 +28,7 @@ public record OlderAgents(DeliveryGate gate, List<Delivery> deliveries, Incident
     }
 
     /** The time in the deduplication key, which only an outage that has got worse has, and none before 0.6.0. */
-    @Nullable
-    Instant timeInKey() {
+    public @Nullable Instant timeInKey() {
         Outage outage = incident.outage();
         return outage == null || gate.hasAgentsWithoutOutageIdentity() ? null : outage.escalatedAt();
     }

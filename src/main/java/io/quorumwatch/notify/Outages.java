@@ -10,11 +10,11 @@ import io.quorumwatch.state.StalledChain;
 import org.jspecify.annotations.Nullable;
 
 /** Reads an incident's outage. Every outage has the condition {@code cluster-not-ready}, which only an outage window silences. */
-final class Outages {
+public final class Outages {
 
     private Outages() {}
 
-    static boolean isOutage(IncidentCondition condition) {
+    public static boolean isOutage(IncidentCondition condition) {
         return condition.condition().equals(Condition.CLUSTER_NOT_READY.key());
     }
 

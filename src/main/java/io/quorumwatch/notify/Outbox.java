@@ -64,7 +64,7 @@ public final class Outbox {
         return attempts;
     }
 
-    LateAlerts holds() {
+    public LateAlerts holds() {
         return late;
     }
 

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
 
 /** Prepares text that may come from a member for a field with a size limit. */
-final class PlainText {
+public final class PlainText {
 
     private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cs}&&[^\\n]]|" + Unicode.HIDDEN);
     private static final String TRUNCATED = "… (truncated)";
@@ -13,7 +13,7 @@ final class PlainText {
     private PlainText() {}
 
     /** Replaces control characters and truncates. Counting UTF-8 bytes satisfies any definition of a character limit. */
-    static String fit(String text, int maxBytes) {
+    public static String fit(String text, int maxBytes) {
         String visible = INVISIBLE.matcher(text).replaceAll(" ");
         byte[] bytes = visible.getBytes(StandardCharsets.UTF_8);
         if (bytes.length <= maxBytes) {

@@ -61,7 +61,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Whether some agent has delivered a later alert of this channel, which makes this resolution obsolete. */
-    boolean supersede(Alert alert) {
+    public boolean supersede(Alert alert) {
         return alert.resolved()
                 && latest(alert.cluster(), alert.channel())
                         .at()
@@ -69,7 +69,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Whether some agent has delivered this revision. */
-    boolean cover(Alert alert) {
+    public boolean cover(Alert alert) {
         if (alert.channel().equals(Channel.INCIDENT)) {
             return coverWholeChange(alert);
         }
@@ -94,7 +94,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
         return gate.lastDelivery(alert.cluster(), receiver.id() + key(alert.channel(), name));
     }
 
-    boolean hasMark(Alert alert, String name, Instant time) {
+    public boolean hasMark(Alert alert, String name, Instant time) {
         return gate.hasReceipt(alert.cluster(), receiver.id() + key(alert.channel(), name), time);
     }
 
@@ -116,7 +116,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Whether an agent of the 80e2604b release may have delivered it. Those agents confirm every change, but send only some. */
-    boolean coverByOlderAgent(Alert alert) {
+    public boolean coverByOlderAgent(Alert alert) {
         Incident content = alert.content();
         return !alert.extended()
                 && (!alert.resolved() || content.resolution() != null)
@@ -146,7 +146,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Confirms the latest change once nothing of it remains to be sent, so that an agent that joins later does not send it. */
-    void confirm(List<Delivery> cluster) {
+    public void confirm(List<Delivery> cluster) {
         List<Delivery> current = cluster.stream().filter(each -> !each.retired).toList();
         if (current.stream()
                 .anyMatch(each ->

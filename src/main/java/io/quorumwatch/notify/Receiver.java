@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.pagerduty.PagerDutyIntegration;
 import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
@@ -48,7 +49,7 @@ public record Receiver(String id, String key, boolean sharesUrl, String source, 
         return config.kind();
     }
 
-    String server() {
+    public String server() {
         return ReceiverNames.server(config.url());
     }
 
@@ -104,12 +105,12 @@ public record Receiver(String id, String key, boolean sharesUrl, String source, 
                 || (template != null && CHAT_PRESETS.contains(template.name()));
     }
 
-    Integration integration() {
+    public Integration integration() {
         return integration(config);
     }
 
     /** The only place that knows the kinds of receiver. */
-    static Integration integration(ReceiverConfig config) {
+    public static Integration integration(ReceiverConfig config) {
         return switch (config.kind()) {
             case ALERTMANAGER -> new AlertmanagerIntegration();
             case WEBHOOK ->

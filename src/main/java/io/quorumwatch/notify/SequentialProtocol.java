@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Sends each revision of an alert once, in a request of its own. In a fleet, the agent that ranks first sends it, and each other agent
  * waits its turn for a receipt.
  */
-abstract class SequentialProtocol implements DeliveryProtocol {
+public abstract class SequentialProtocol implements DeliveryProtocol {
 
     /**
      * What a standby agent adds to its delay for an update. If replication has merged two changes, an update can be due here while the first

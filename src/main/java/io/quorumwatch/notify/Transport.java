@@ -13,7 +13,7 @@ public interface Transport {
     record Destination(Receiver receiver, URI url, String secret) {
 
         /** Changes when messages would reach another service. A webhook's signing secret has no part in that. */
-        String fingerprint() {
+        public String fingerprint() {
             return Signature.fingerprint(url + " " + (receiver.integration().routesBySecret() ? secret : "")
                     + receiver.integration().address());
         }

@@ -1,5 +1,15 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.pagerduty;
 
+import io.quorumwatch.notify.Transport;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.Outages;
+import io.quorumwatch.notify.DeliveryFailure;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.DeliveryContext;
+import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Topic;

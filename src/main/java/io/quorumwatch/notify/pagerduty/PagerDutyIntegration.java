@@ -1,5 +1,14 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.pagerduty;
 
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.Transport;
+import io.quorumwatch.notify.DeliveryProtocol;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
@@ -14,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Posts Events API v2 events. */
-final class PagerDutyIntegration implements Integration {
+public final class PagerDutyIntegration implements Integration {
 
     private static final int MAX_SUMMARY = 1024;
 
