@@ -45,7 +45,7 @@ public record Alert(
         boolean extended) {
 
     /** Stands for an alert that may be open at the receiver although this agent has no record of it. */
-    static Alert assumed(ClusterContext context, Channel channel, Incident content, Instant firedAt) {
+    public static Alert assumed(ClusterContext context, Channel channel, Incident content, Instant firedAt) {
 
         return new Alert(
                 context.alias(),

@@ -137,7 +137,7 @@ public final class AlertTable {
     }
 
     /** Schedules a reminder of the open alert. */
-    void remind(Delivery delivery, Instant at) {
+    public void remind(Delivery delivery, Instant at) {
         replace(delivery, delivery.alert.revised(at));
         delivery.reminds = true;
     }

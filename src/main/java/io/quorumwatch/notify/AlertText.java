@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.message.MissedAlerts;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -106,7 +107,7 @@ public final class AlertText {
     }
 
     /** Returns what a person reads. An update leaves out what its reader already has. */
-    static Message message(Alert alert, ClusterContext context) {
+    public static Message message(Alert alert, ClusterContext context) {
         Incident content = alert.content();
         Message note = MissedAlerts.message(content);
         if (note != null) {
@@ -132,12 +133,12 @@ public final class AlertText {
     }
 
     /** Identifies the messages that belong together. Each outage, and each escalation of one, starts a new thread. */
-    static String thread(Incident incident) {
+    public static String thread(Incident incident) {
         Outage outage = incident.outage();
         return incident.id() + (outage == null ? "" : " " + outage.alertStart());
     }
 
-    static String summary(Incident incident, ClusterContext context) {
+    public static String summary(Incident incident, ClusterContext context) {
         return context.conditions().summarize(incident, IncidentSummary::text, () -> minimalSummary(incident));
     }
 
@@ -212,7 +213,7 @@ public final class AlertText {
         return content.resolution() == null ? "The incident is still open with other conditions." : "";
     }
 
-    static @Nullable IncidentCondition first(Alert alert) {
+    public static @Nullable IncidentCondition first(Alert alert) {
         return alert.content().conditions().stream().findFirst().orElse(null);
     }
 

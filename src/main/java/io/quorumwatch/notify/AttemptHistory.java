@@ -8,13 +8,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** When the requests to one receiver have failed and succeeded, including those that only connect. Times are in nanoseconds since the start. */
-final class AttemptHistory {
+public final class AttemptHistory {
 
     /** Longer than the longest wait between two attempts. */
     private static final Duration MEMORY = Duration.ofMinutes(15);
 
     /** From the end of the first failed attempt in a row to the end of the last. */
-    record FailurePeriod(Instant from, Instant until) {}
+    public record FailurePeriod(Instant from, Instant until) {}
 
     private final DeliveryContext shared;
 
@@ -65,7 +65,7 @@ final class AttemptHistory {
     }
 
     /** Whether the latest attempt failed. */
-    boolean isFailing() {
+    public boolean isFailing() {
         return failing;
     }
 
@@ -106,8 +106,7 @@ final class AttemptHistory {
     }
 
     /** Returns the latest failures, or null if none has ended since this time. */
-    @Nullable
-    FailurePeriod failuresSince(long nanos) {
+    public @Nullable FailurePeriod failuresSince(long nanos) {
         return lastFailureEndedNanos >= nanos ? latestFailures : null;
     }
 }

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Channel(@Nullable Audience audience, boolean outage) {
 
-    static final Channel INCIDENT = new Channel(null, false);
+    public static final Channel INCIDENT = new Channel(null, false);
     public static final Channel OUTAGE = new Channel(Audience.ON_CALL, true);
     public static final Channel ON_CALL = of(Audience.ON_CALL);
 

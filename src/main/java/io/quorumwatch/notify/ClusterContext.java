@@ -94,7 +94,7 @@ public record ClusterContext(
     }
 
     /** Returns the available links to the incident and to the condition's runbook section, by annotation name. */
-    Map<String, String> links(Incident incident, @Nullable IncidentCondition condition) {
+    public Map<String, String> links(Incident incident, @Nullable IncidentCondition condition) {
         Map<String, String> links = new TreeMap<>();
         if (baseUrl != null) {
             boolean own = incident.watched().equals(ClusterConfig.AGENT);

@@ -150,7 +150,7 @@ public final class Delivery {
         return alert;
     }
 
-    String slot() {
+    public String slot() {
         return channel;
     }
 
@@ -166,11 +166,11 @@ public final class Delivery {
         return retired;
     }
 
-    boolean isUntried() {
+    public boolean isUntried() {
         return untried;
     }
 
-    boolean reportsEnd() {
+    public boolean reportsEnd() {
         return reportsEnd;
     }
 
@@ -182,7 +182,7 @@ public final class Delivery {
         return hold;
     }
 
-    long revisedNanos() {
+    public long revisedNanos() {
         return revisedNanos;
     }
 
@@ -198,7 +198,7 @@ public final class Delivery {
         return delivered == sent.revision();
     }
 
-    boolean wasSentAfter(long nanos) {
+    public boolean wasSentAfter(long nanos) {
         return sentNanos != null && sentNanos > nanos;
     }
 
@@ -297,11 +297,11 @@ public final class Delivery {
         mustSendHere = true;
     }
 
-    void markTried() {
+    public void markTried() {
         untried = false;
     }
 
-    void reportEnd() {
+    public void reportEnd() {
         reportsEnd = true;
     }
 }

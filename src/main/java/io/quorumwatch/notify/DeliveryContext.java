@@ -108,7 +108,7 @@ public final class DeliveryContext {
         return contexts.apply(alias, cluster);
     }
 
-    String agentName() {
+    public String agentName() {
         return agentName;
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.message.MessageProtocol;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import java.net.URI;
 import java.time.Duration;
@@ -26,7 +27,7 @@ public interface Integration {
         }
 
         /** For example, "Firing (page)" or "Resolved". */
-        String title(Alert alert) {
+        public String title(Alert alert) {
             return alert.resolved()
                     ? "Resolved"
                     : title + " (" + alert.severity().word() + ")";

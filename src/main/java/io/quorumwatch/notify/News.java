@@ -78,7 +78,7 @@ public record News(Set<String> current, Set<String> latest, List<String> earlier
         return current.stream().anyMatch(key -> Statement.kindOf(key) == kind && !latest.contains(key));
     }
 
-    boolean says(Statement kind) {
+    public boolean says(Statement kind) {
         return current.stream().anyMatch(key -> Statement.kindOf(key) == kind);
     }
 

@@ -43,7 +43,7 @@ public final class Outages {
     }
 
     /** Whether the cluster was seen to be down, and has not merely been out of the agent's sight. */
-    static boolean isProvenDown(Incident incident) {
+    public static boolean isProvenDown(Incident incident) {
         Outage outage = Outage.of(incident);
         Impact impact = incident.impact();
         return (outage != null && outage.proven() && pages(incident))

@@ -60,7 +60,7 @@ public final class Outbox {
         return receipts;
     }
 
-    AttemptHistory attempts() {
+    public AttemptHistory attempts() {
         return attempts;
     }
 

@@ -29,7 +29,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
             .toList();
 
     /** The state of an alert at the receiver. */
-    record Receipt(String state, Instant at) {
+    public record Receipt(String state, Instant at) {
 
         Severity severity() {
             return Severity.valueOf(state.toUpperCase(Locale.ROOT));
@@ -37,8 +37,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Returns the receipt of an alert that is open at the receiver, or null. */
-    @Nullable
-    Receipt open(Incident incident, Channel channel) {
+    public @Nullable Receipt open(Incident incident, Channel channel) {
         if (channel.equals(Channel.INCIDENT)) {
             Instant at = lastDelivery(incident.watched(), WHOLE_CHANGE);
             return incident.resolved() || at.isBefore(incident.openedAt())
@@ -109,7 +108,7 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     /** Whether some agent has delivered a part of the alert's incident. */
-    boolean announced(Alert alert) {
+    public boolean announced(Alert alert) {
         return open(alert.content(), alert.channel()) != null
                 || !lastDelivery(alert.cluster(), WHOLE_CHANGE)
                         .isBefore(alert.content().openedAt());

@@ -1,5 +1,9 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.message.EmailIntegration;
+import io.quorumwatch.notify.message.SlackIntegration;
+import io.quorumwatch.notify.message.WebhookIntegration;
+import io.quorumwatch.notify.message.TemplateIntegration;
 import io.quorumwatch.notify.pagerduty.PagerDutyIntegration;
 import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.bus.Audience;

@@ -7,17 +7,17 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /** Signs webhook bodies with HMAC-SHA256. */
-final class Signature {
+public final class Signature {
 
     /** Its value is {@code sha256=} followed by hexadecimal digits. */
-    static final String HEADER = "X-Quorumwatch-Signature";
+    public static final String HEADER = "X-Quorumwatch-Signature";
 
     private static final int FINGERPRINT_DIGITS = 12;
 
     private Signature() {}
 
     /** Signs the body with a secret of at least one character. */
-    static String of(String body, String secret) {
+    public static String of(String body, String secret) {
         return "sha256=" + hmac(body, secret);
     }
 

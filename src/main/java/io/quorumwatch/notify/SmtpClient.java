@@ -55,7 +55,7 @@ final class SmtpClient {
         probes = vertx.createNetClient();
     }
 
-    /** Sends a mail that {@link EmailIntegration} has rendered. */
+    /** Sends a mail that {@code EmailIntegration} has rendered. */
     Future<Void> send(Destination destination, String mail) {
         return queues.computeIfAbsent(destination.receiver().server(), server -> new MailQueue(clock))
                 .submit(session(destination), onAdmitted -> attempt(destination, mail, onAdmitted));

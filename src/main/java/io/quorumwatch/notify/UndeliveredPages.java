@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.message.MissedAlerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.LongSupplier;

@@ -1,5 +1,7 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.message.MailBody;
+import io.quorumwatch.notify.message.MessageText;
 import static io.quorumwatch.notify.ExampleAlerts.CONTEXT;
 import static io.quorumwatch.notify.ExampleAlerts.NOW;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,5 +1,7 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.notify.message.MessageText;
+import io.quorumwatch.notify.message.TemplateIntegration;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,4 +1,4 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;

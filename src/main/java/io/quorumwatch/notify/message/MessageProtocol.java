@@ -1,5 +1,15 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.SequentialProtocol;
+import io.quorumwatch.notify.Outages;
+import io.quorumwatch.notify.Receiver;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.Receipts;
+import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.Statement;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.AlertRules;
+import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.ClusterConfig;
@@ -10,13 +20,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Chat, mail and webhooks get each piece of news once. People can also get reminders, and one note for the alerts that they have missed. */
-final class MessageProtocol extends SequentialProtocol {
+public final class MessageProtocol extends SequentialProtocol {
 
     private final Receiver receiver;
     private final boolean forPeople;
     private final MissedAlerts missed = new MissedAlerts();
 
-    MessageProtocol(Outbox outbox) {
+    public MessageProtocol(Outbox outbox) {
         super(outbox);
         receiver = outbox.receiver();
         forPeople = receiver.integration().isReadByPeople();

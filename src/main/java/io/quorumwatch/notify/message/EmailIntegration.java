@@ -1,5 +1,10 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.Integration;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.vertx.ext.mail.MailMessage;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +13,7 @@ import java.time.Instant;
 import java.util.UUID;
 
 /** Renders mails with a text and an HTML part. No header quotes a member's response. */
-record EmailIntegration(Email email) implements Integration {
+public record EmailIntegration(Email email) implements Integration {
 
     private static final int MAX_SUBJECT = 200;
 

@@ -1,5 +1,9 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
@@ -12,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Posts Block Kit messages. Only the agent's own links and code spans are markup, so member text cannot mention users or add links. */
-final class SlackIntegration implements Integration {
+public final class SlackIntegration implements Integration {
 
     private static final int MAX_HEADER = 150;
     private static final int MAX_TEXT = 3000;

@@ -1,5 +1,10 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.template.BodyTemplate;
 import java.time.Instant;
@@ -10,7 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Posts a webhook's own body template, usually to a chat service. */
-class TemplateIntegration implements Integration {
+public class TemplateIntegration implements Integration {
 
     // In bytes. Together they stay within the 4,096 of a Telegram or ntfy message, and of a Discord embed.
     private static final int MAX_HEADLINE = 200;
@@ -24,12 +29,12 @@ class TemplateIntegration implements Integration {
 
     private final BodyTemplate template;
 
-    TemplateIntegration(BodyTemplate template) {
+    public TemplateIntegration(BodyTemplate template) {
         this.template = template;
     }
 
     /** A preset also follows the rules of its service. */
-    static TemplateIntegration of(BodyTemplate template) {
+    public static TemplateIntegration of(BodyTemplate template) {
         return switch (template.name()) {
             case "discord" -> new DiscordIntegration(template);
             case "teams" -> new TeamsIntegration(template);
@@ -49,7 +54,7 @@ class TemplateIntegration implements Integration {
     }
 
     /** The annotations have the long texts, which only a user's own template shows. */
-    String render(Alert alert, MessageText text, Map<String, String> annotations) {
+    public String render(Alert alert, MessageText text, Map<String, String> annotations) {
         UnaryOperator<String> unchanged = UnaryOperator.identity();
         Map<String, Object> message = new HashMap<>(texts(alert, text, annotations, Escaping::inert, unchanged));
         message.put("plain", texts(alert, text, annotations, unchanged, unchanged));

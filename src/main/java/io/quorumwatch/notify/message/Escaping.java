@@ -1,4 +1,4 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

@@ -1,5 +1,8 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
@@ -14,7 +17,7 @@ import java.util.StringJoiner;
  * @param status such as "Firing (page)"
  * @param footer the incident's id, audience, cause and labels
  */
-record MessageText(String status, Message message, String footer, String incidentUrl, String runbookUrl) {
+public record MessageText(String status, Message message, String footer, String incidentUrl, String runbookUrl) {
 
     static MessageText of(Alert alert, Occasion occasion, ClusterContext context) {
         Map<String, String> links = context.links(alert.content(), AlertText.first(alert));

@@ -1,5 +1,8 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -24,10 +27,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The alerts that began and ended while a chat or a mailbox could not be reached. One note replaces all their messages. */
-final class MissedAlerts {
+public final class MissedAlerts {
 
     private static final String CAUSE = "cut-off";
-    static final DateTimeFormatter TIME =
+    public static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final SortedSet<String> unseen = new TreeSet<>();
@@ -101,7 +104,7 @@ final class MissedAlerts {
     }
 
     /** Returns what a person reads if the incident is such a note, and null otherwise. */
-    static @Nullable Message message(Incident content) {
+    public static @Nullable Message message(Incident content) {
         if (!content.watched().equals(ClusterConfig.AGENT)
                 || !content.firstCause().cause().equals(CAUSE)) {
             return null;

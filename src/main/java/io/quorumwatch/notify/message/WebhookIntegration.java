@@ -1,5 +1,11 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.Signature;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
@@ -12,7 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Posts the incident as it is on the event bus, with its summary, labels, links and deduplication key. */
-final class WebhookIntegration implements Integration {
+public final class WebhookIntegration implements Integration {
 
     @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {

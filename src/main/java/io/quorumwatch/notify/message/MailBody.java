@@ -1,5 +1,6 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.message;
 
+import io.quorumwatch.notify.PlainText;
 import io.quorumwatch.incident.summary.Message;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -7,7 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The text and the HTML part of a mail. Styles are inline, because mail programs drop style sheets. */
-record MailBody(MessageText content) {
+public record MailBody(MessageText content) {
 
     private static final int MAX_PART = 16 * 1024;
 
@@ -32,7 +33,7 @@ record MailBody(MessageText content) {
                 .collect(Collectors.joining("\n\n", "", "\n"));
     }
 
-    String html() {
+    public String html() {
         Message message = content.message();
         return Stream.of(
                         escape(content.status()),
