@@ -20,6 +20,7 @@ import com.tngtech.archunit.library.Architectures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.generate.Scope;
 import io.quorumwatch.state.ClusterState;
@@ -335,6 +336,23 @@ class ArchitectureTest {
                 .notDependOnEachOther()
                 .ignoreDependency(DescribedPredicate.alwaysTrue(), packages("watcher.rule"))
                 .because("everything about a concern is in its own folder, and only the watchers put them side by side")
+                .check(CLASSES);
+    }
+
+    @Test
+    void theSharedPartsOfDeliveryKnowNoProtocol() {
+        slices().matching("io.quorumwatch.notify.(*)..")
+                .should()
+                .notDependOnEachOther()
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .haveNameMatching(
+                        ".*\\.notify\\.(Outbox|AlertTable|Reconciler|Receipts|LateAlerts|UndeliveredPages|NotificationSender|SequentialProtocol|Delivery(File|Log|Store)?)")
+                .should()
+                .dependOnClassesThat(
+                        resideInAPackage("io.quorumwatch.notify.*").or(belongToAnyOf(ReceiverConfig.Kind.class)))
+                .because("a fix for one kind of receiver must stay in its own package")
                 .check(CLASSES);
     }
 

@@ -149,7 +149,11 @@ public final class Deliveries {
         others.forEach(this::add);
     }
 
-    synchronized void add(String receiver, List<Instant> times) { if (times.equals(receipts.get(receiver))) { return; } receipts.put(
+    synchronized void add(String receiver, List<Instant> times) {
+        if (times.equals(receipts.get(receiver))) {
+            return;
+        }
+        receipts.put(
                 receiver,
                 Stream.concat(receipts.getOrDefault(receiver, List.of()).stream(), times.stream())
                         .distinct()

@@ -14,7 +14,6 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -86,15 +85,18 @@ final class AgentIncident {
         return Map.of(ClusterConfig.AGENT, agent);
     }
 
-/** It is a page once the receiver has missed one, because then nobody may know of an outage. */
-void receiverFails(String receiver, String error, boolean missesPage, Instant now) {
-Failure before = failures.get(new Topic(Condition.NOTIFIER_FAILING.key(), receiver));
-boolean pages = missesPage || (before != null && before.condition().severity().pages());
-fails(Condition.NOTIFIER_FAILING.key(), receiver, pages ? Severity.PAGE : Severity.WARNING, error, now);
-}
+    /** It is a page once the receiver has missed one, because then nobody may know of an outage. */
+    void receiverFails(String receiver, String error, boolean missesPage, Instant now) {
+        Failure before = failures.get(new Topic(Condition.NOTIFIER_FAILING.key(), receiver));
+        boolean pages =
+                missesPage || (before != null && before.condition().severity().pages());
+        fails(Condition.NOTIFIER_FAILING.key(), receiver, pages ? Severity.PAGE : Severity.WARNING, error, now);
+    }
 
-/** It is a warning, even if it paged while the receiver that covers it was failing too. */
-void coveredReceiverFails(String receiver, String error, Instant now) { fails(Condition.NOTIFIER_FAILING.key(), receiver, Severity.WARNING, error, now); }
+    /** It is a warning, even if it paged while the receiver that covers it was failing too. */
+    void coveredReceiverFails(String receiver, String error, Instant now) {
+        fails(Condition.NOTIFIER_FAILING.key(), receiver, Severity.WARNING, error, now);
+    }
 
     void journal(@Nullable String error, Instant now) {
         if (error != null) {
@@ -144,7 +146,7 @@ void coveredReceiverFails(String receiver, String error, Instant now) { fails(Co
     private void fails(String condition, @Nullable String subject, Severity severity, String error, Instant now) {
         failures.compute(new Topic(condition, subject), (topic, before) -> {
             Instant since = before == null ? now : before.condition().since();
-return new Failure(new IncidentCondition(condition, subject, severity, since, true, null), error, now);
+            return new Failure(new IncidentCondition(condition, subject, severity, since, true, null), error, now);
         });
     }
 

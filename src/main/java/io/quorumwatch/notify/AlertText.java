@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.message.MissedAlerts;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -12,12 +11,16 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
+import io.quorumwatch.notify.message.MissedAlerts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -30,6 +33,9 @@ public final class AlertText {
 
     /** With the longest names, this keeps a key within PagerDuty's 255 characters. */
     private static final int MAX_LABELS_IN_KEY = 80;
+
+    public static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private AlertText() {}
 

@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
@@ -17,6 +16,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.notify.OpenIncidents.Change;
+import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -217,7 +217,10 @@ final class Dispatcher {
         String subject = failure.subject();
         boolean ofReceiver = failure.condition().equals(Condition.NOTIFIER_FAILING.key());
         return agent.isPresent(failure)
-                && (!ofReceiver || subject == null || receivers.isFailureConfirmed(notified, subject, failure.severity().pages()));
+                && (!ofReceiver
+                        || subject == null
+                        || receivers.isFailureConfirmed(
+                                notified, subject, failure.severity().pages()));
     }
 
     /** Stops sending. Completes when no request is in flight. */

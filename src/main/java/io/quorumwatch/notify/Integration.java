@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.message.MessageProtocol;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.message.MessageProtocol;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;

@@ -11,8 +11,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Drains one receiver's outbox, one request at a time, with pacing and retries. Confined to the notifier's context. */
 final class NotificationSender {
@@ -31,8 +29,6 @@ final class NotificationSender {
 
     private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
     private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
-
-    private static final Logger logger = LoggerFactory.getLogger(NotificationSender.class);
 
     /** How a request or probe ended. */
     enum Outcome {

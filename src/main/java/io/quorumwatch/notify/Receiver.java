@@ -1,11 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.message.EmailIntegration;
-import io.quorumwatch.notify.message.SlackIntegration;
-import io.quorumwatch.notify.message.WebhookIntegration;
-import io.quorumwatch.notify.message.TemplateIntegration;
-import io.quorumwatch.notify.pagerduty.PagerDutyIntegration;
-import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
@@ -14,6 +8,12 @@ import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.config.template.BodyTemplate;
+import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
+import io.quorumwatch.notify.message.EmailIntegration;
+import io.quorumwatch.notify.message.SlackIntegration;
+import io.quorumwatch.notify.message.TemplateIntegration;
+import io.quorumwatch.notify.message.WebhookIntegration;
+import io.quorumwatch.notify.pagerduty.PagerDutyIntegration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

@@ -121,7 +121,10 @@ final class Receivers {
     void check(AgentIncident incident, AgentHealth health, Instant now) {
         senders.forEach((receiver, sender) -> {
             String failure = failure(receiver, sender);
-            if (failure != null && isCovered(receiver)) { incident.coveredReceiverFails(name(receiver), failure, now); } else if (failure != null) { incident.receiverFails(name(receiver), failure, sender.outbox().missesPage(), now);
+            if (failure != null && isCovered(receiver)) {
+                incident.coveredReceiverFails(name(receiver), failure, now);
+            } else if (failure != null) {
+                incident.receiverFails(name(receiver), failure, sender.outbox().missesPage(), now);
             }
         });
         if (heartbeat != null) {
@@ -149,8 +152,13 @@ final class Receivers {
         if (heartbeat != null && failing.equals(Heartbeat.NAME)) {
             return heartbeat.attempts().failsUnlike(own.attempts());
         }
-        List<Receiver> mayWork = senders.entrySet().stream().filter(each -> !each.getValue().failsUnlike(own)).map(Map.Entry::getKey).toList();
-return senders.keySet().stream().filter(each -> name(each).equals(failing) && !mayWork.contains(each)).anyMatch(each -> !pages || !coverage.covers(each, mayWork));
+        List<Receiver> mayWork = senders.entrySet().stream()
+                .filter(each -> !each.getValue().failsUnlike(own))
+                .map(Map.Entry::getKey)
+                .toList();
+        return senders.keySet().stream()
+                .filter(each -> name(each).equals(failing) && !mayWork.contains(each))
+                .anyMatch(each -> !pages || !coverage.covers(each, mayWork));
     }
 
     /** A dead mailbox or a revoked chat URL keeps failing between incidents, so that it warns once and not with each of them. */

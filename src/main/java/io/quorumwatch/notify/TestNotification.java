@@ -1,7 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.alertmanager.ReceiverClock;
-import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
@@ -12,6 +10,8 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
+import io.quorumwatch.notify.alertmanager.ReceiverClock;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;

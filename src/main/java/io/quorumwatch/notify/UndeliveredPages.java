@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.message.MissedAlerts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.LongSupplier;
@@ -44,7 +43,7 @@ final class UndeliveredPages {
 
     /** The rest of such a page is in the present tense, so its title says that it has ended. */
     static String title(String title, @Nullable Instant endedAt) {
-        return endedAt == null ? title : "Late page, ended at " + MissedAlerts.TIME.format(endedAt) + ": " + title;
+        return endedAt == null ? title : "Late page, ended at " + AlertText.TIME.format(endedAt) + ": " + title;
     }
 
     /** Applies the deferred change once the page has been open for long enough, or has been given up. */

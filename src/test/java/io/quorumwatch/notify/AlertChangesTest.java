@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import static io.quorumwatch.notify.Trouble.BREACH;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static io.quorumwatch.notify.Trouble.WARNING;
@@ -17,6 +16,7 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.ReceiverMatch;
 import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

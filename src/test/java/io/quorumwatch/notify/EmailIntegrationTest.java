@@ -1,7 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.message.MailBody;
-import io.quorumwatch.notify.message.MessageText;
 import static io.quorumwatch.notify.ExampleAlerts.CONTEXT;
 import static io.quorumwatch.notify.ExampleAlerts.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,8 @@ import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Integration.Occasion;
+import io.quorumwatch.notify.message.MailBody;
+import io.quorumwatch.notify.message.MessageText;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.mail.MailMessage;
 import io.vertx.ext.mail.mailencoder.MailEncoder;

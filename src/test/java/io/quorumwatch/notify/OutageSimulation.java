@@ -50,7 +50,7 @@ final class OutageSimulation {
     private final OnCallPerson person;
     private final List<ScrapingAgent> agents;
     private final Disturbance disturbance;
-private String unsharedKey;
+    private String unsharedKey;
     private final List<String> history = new ArrayList<>();
     private final Instant start;
     private int visibleFor;
@@ -98,12 +98,16 @@ private String unsharedKey;
     }
 
     /** Whether an agent lost its disk so soon after a page that the fleet may not have its identity. The outage then pages again. */
-boolean hasUnsharedPage() { return unsharedKey != null; }
+    boolean hasUnsharedPage() {
+        return unsharedKey != null;
+    }
 
-/** The alerts that are open at PagerDuty, except such a page, which a person must close. */
-Stream<ModelReceiver.Message> openAtPagerDuty() { return world.pagerDuty.open().stream().filter(each -> !each.key().equals(unsharedKey)); }
+    /** The alerts that are open at PagerDuty, except such a page, which a person must close. */
+    Stream<ModelReceiver.Message> openAtPagerDuty() {
+        return world.pagerDuty.open().stream().filter(each -> !each.key().equals(unsharedKey));
+    }
 
-private void starve(ScrapingAgent agent) {
+    private void starve(ScrapingAgent agent) {
         agent.pause();
         after(5000, agent::resume);
         after(7500, () -> starve(agent));
@@ -113,8 +117,10 @@ private void starve(ScrapingAgent agent) {
         agent.kill();
         if (disturbance == Disturbance.REPLACED && agents.size() > 1) {
             agent.wipeDisk();
-Instant justNow = world.time.wall().minusMillis(500);
-if (wakeUps(justNow).get(0) > 0) { unsharedKey = world.pagerDuty.last().key(); }
+            Instant justNow = world.time.wall().minusMillis(500);
+            if (wakeUps(justNow).get(0) > 0) {
+                unsharedKey = world.pagerDuty.last().key();
+            }
         }
         after(random.nextInt(15_000), () -> {
             note(agent + " starts");

@@ -194,7 +194,8 @@ class OutageSimulationTest {
                         .anyMatch(downtime -> downtime.length().toSeconds() >= FLAP_SECONDS);
         assertThat(simulation.wakeUps(Instant.MIN))
                 .as("an intermittent fault")
-                .allMatch(count -> count >= 1 && count <= (seemedToLast ? 3 : 2) + (simulation.hasUnsharedPage() ? 1 : 0));
+                .allMatch(count ->
+                        count >= 1 && count <= (seemedToLast ? 3 : 2) + (simulation.hasUnsharedPage() ? 1 : 0));
     }
 
     private void relapses(int upSeconds) {

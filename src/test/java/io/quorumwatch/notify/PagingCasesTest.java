@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.alertmanager.AlertSuccession;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.IncidentCondition;
@@ -9,6 +8,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.notify.ModelLink.Latency;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.PagingWorld.Layout;
+import io.quorumwatch.notify.alertmanager.AlertSuccession;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -496,7 +496,9 @@ final class RandomHistory {
     /** An outage that gets worse or returns is under a later key. That it is open there is checked when the receiver has converged. */
     private boolean isReplacedByLaterAlert(Message resolution) {
         Incident open = world.open.get(resolution.cluster());
-        if (open == null || open.outage() == null || (!open.outage().open() && open.outage().escalatedAt() == null)) {
+        if (open == null
+                || open.outage() == null
+                || (!open.outage().open() && open.outage().escalatedAt() == null)) {
             return false;
         }
         OutageIdentity identity =

@@ -187,7 +187,11 @@ class SharedLabelsTest {
         world.advance(70);
         recover();
 
-        assertThat(world.pagerDuty.messages).filteredOn(each -> each.severity() != null).extracting(ModelReceiver.Message::key).hasSize(2).doesNotHaveDuplicates();
+        assertThat(world.pagerDuty.messages)
+                .filteredOn(each -> each.severity() != null)
+                .extracting(ModelReceiver.Message::key)
+                .hasSize(2)
+                .doesNotHaveDuplicates();
         assertThat(world.pagerDuty.open()).isEmpty();
     }
 

@@ -1,7 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.message.MessageText;
-import io.quorumwatch.notify.message.TemplateIntegration;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -11,6 +9,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.config.template.BodyTemplate;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Transport.Destination;
+import io.quorumwatch.notify.message.MessageText;
+import io.quorumwatch.notify.message.TemplateIntegration;
 import io.quorumwatch.testing.Seeds;
 import java.net.URI;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package io.quorumwatch.notify.alertmanager;
 
-import io.quorumwatch.notify.News;
-import io.quorumwatch.notify.Alert;
-import io.quorumwatch.notify.Statement;
-import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.News;
+import io.quorumwatch.notify.Statement;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

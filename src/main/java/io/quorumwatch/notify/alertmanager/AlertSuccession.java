@@ -1,14 +1,14 @@
 package io.quorumwatch.notify.alertmanager;
 
-import io.quorumwatch.notify.AlertRules;
-import io.quorumwatch.notify.Alert;
-import io.quorumwatch.notify.Channel;
-import io.quorumwatch.notify.Delivery;
-import io.quorumwatch.notify.LateAlerts;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertRules;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.LateAlerts;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,19 +1,19 @@
 package io.quorumwatch.notify.alertmanager;
 
-import io.quorumwatch.notify.Transport;
-import io.quorumwatch.notify.Integration;
-import io.quorumwatch.notify.Alert;
-import io.quorumwatch.notify.Channel;
-import io.quorumwatch.notify.DeliveryProtocol;
-import io.quorumwatch.notify.Outbox;
-import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.DeliveryProtocol;
+import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.Integration.Occasion;
+import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.Transport;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;

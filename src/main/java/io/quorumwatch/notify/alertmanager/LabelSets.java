@@ -1,12 +1,12 @@
 package io.quorumwatch.notify.alertmanager;
 
+import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertTable;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Delivery;
-import io.quorumwatch.notify.AlertTable;
-import io.quorumwatch.notify.Receipts;
-import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.LateAlerts;
-import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.notify.Receipts;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import org.jspecify.annotations.Nullable;

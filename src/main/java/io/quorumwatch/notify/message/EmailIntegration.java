@@ -1,11 +1,11 @@
 package io.quorumwatch.notify.message;
 
+import io.quorumwatch.config.ReceiverConfig.Email;
+import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.PlainText;
-import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.Integration;
-import io.quorumwatch.config.ReceiverConfig.Email;
+import io.quorumwatch.notify.PlainText;
 import io.vertx.ext.mail.MailMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

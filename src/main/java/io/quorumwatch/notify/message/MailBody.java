@@ -1,7 +1,7 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.notify.PlainText;
 import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.notify.PlainText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;

@@ -1,12 +1,12 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.notify.Integration.Occasion;
 import java.util.Map;
 import java.util.StringJoiner;

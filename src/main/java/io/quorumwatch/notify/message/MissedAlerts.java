@@ -1,8 +1,5 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.Channel;
-import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -15,12 +12,13 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.AttemptHistory.FailurePeriod;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.ClusterContext;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -30,8 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class MissedAlerts {
 
     private static final String CAUSE = "cut-off";
-    public static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final SortedSet<String> unseen = new TreeSet<>();
     private final SortedSet<String> others = new TreeSet<>();
@@ -63,7 +59,8 @@ public final class MissedAlerts {
     Alert note(String agent, ClusterContext context, Instant now) {
         FailurePeriod period = Objects.requireNonNull(failures);
         List<String> facts = List.of(
-                "Its requests failed from " + TIME.format(period.from()) + " to " + TIME.format(period.until()) + ".",
+                "Its requests failed from " + AlertText.TIME.format(period.from()) + " to "
+                        + AlertText.TIME.format(period.until()) + ".",
                 describeClusters());
         String condition = Condition.NOTIFIER_FAILING.key();
         RankedCause cause = new RankedCause(

@@ -1,12 +1,12 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.PlainText;
-import io.quorumwatch.notify.Integration;
-import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.PlainText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,12 +1,12 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.PlainText;
-import io.quorumwatch.notify.Integration;
-import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.Alert;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.template.BodyTemplate;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.PlainText;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.Channel;
-import io.quorumwatch.notify.Integration;
-import io.quorumwatch.notify.Alert;
-import io.quorumwatch.notify.Signature;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.Integration;
+import io.quorumwatch.notify.Signature;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorumwatch.notify.pagerduty;
 
+import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Delivery;
-import io.quorumwatch.notify.Alert;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

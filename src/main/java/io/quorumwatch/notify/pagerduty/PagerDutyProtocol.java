@@ -1,16 +1,16 @@
 package io.quorumwatch.notify.pagerduty;
 
-import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.Notification;
-import io.quorumwatch.notify.Delivery;
-import io.quorumwatch.notify.OlderAgents;
-import io.quorumwatch.notify.AlertRules;
-import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertRules;
+import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.Notification;
+import io.quorumwatch.notify.OlderAgents;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.SequentialProtocol;
-import io.quorumwatch.notify.Channel;
-import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import java.time.Duration;
 import java.time.Instant;
