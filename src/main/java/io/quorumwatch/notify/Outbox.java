@@ -170,9 +170,11 @@ public final class Outbox {
                 .orElse(null);
     }
 
-    /** Whether the receiver is missing a message that is not held. */
+    /** Whether the receiver is missing a message that is not held. The end of the agent's own alert may be waiting for a held one. */
     boolean isBehind() {
-        return table.all().stream().anyMatch(each -> each.isPending() && each.hold == Hold.NONE);
+        return table.all().stream()
+                .filter(each -> !(each.alert.resolved() && ClusterConfig.AGENT.equals(each.alert.cluster())))
+                .anyMatch(each -> each.isPending() && each.hold == Hold.NONE);
     }
 
     /** Whether the receiver is missing the page of a cluster whose fault may still exist. */
