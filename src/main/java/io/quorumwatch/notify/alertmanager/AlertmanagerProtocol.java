@@ -210,11 +210,24 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         if (!delivery.isPending()) {
             delivery.sendAt(shared.nanos() + REPEAT.toNanos());
         }
-        if (sent.resolved() && !delivery.isPending() && outbox.isOlder(sent, REPEAT_RESOLVED_FOR)) {
+        if (sent.resolved()
+                && !delivery.isPending()
+                && (outbox.isOlder(sent, REPEAT_RESOLVED_FOR) || mayFireElsewhere(sent))) {
             table.remove(delivery);
         } else if (first) {
             table.save(delivery);
         }
+    }
+
+    /**
+     * After a pause or a split, another agent can still have a lesser page of the open incident under these labels. Repeating its end would
+     * then close and reopen it every minute.
+     */
+    private boolean mayFireElsewhere(Alert ended) {
+        return !shared.gate().isAlone()
+                && !ended.outage()
+                && ended.severity().pages()
+                && ended.content().resolution() == null;
     }
 
     private boolean isReplaced(Alert sent) {
