@@ -43,6 +43,7 @@ final class ModelAgent implements LocalMonitor {
     private final String version;
     private ManualCoordinator fleet;
     private Instant stoppedAt;
+    private Instant outagePublishedAt = Instant.MIN;
 
     /** Creates it with an empty state directory; with an earlier version, it sends the keys and labels of that release. */
     ModelAgent(PagingWorld world, SimulatedAgent notifier, String version) {
@@ -97,6 +98,11 @@ final class ModelAgent implements LocalMonitor {
         if (world.network != null) {
             world.network.leave(notifier.name);
         }
+    }
+
+    /** Whether it was killed before its fleet could have learned of its latest outage. */
+    boolean diedWithUnsharedOutage() {
+        return stoppedAt.isBefore(outagePublishedAt.plusMillis(2L * TICK_MILLIS));
     }
 
     void loseState() {
@@ -175,7 +181,10 @@ final class ModelAgent implements LocalMonitor {
 
     @Override
     public void publish(Incident incident) {
-        journal.put(incident.watched(), incident);
+        Incident before = journal.put(incident.watched(), incident);
+        if (Outages.pages(incident) && (before == null || !Outages.pages(before))) {
+            outagePublishedAt = notifier.wall();
+        }
         notifier.dispatcher().update(incident);
     }
 

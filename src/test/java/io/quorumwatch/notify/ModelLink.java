@@ -45,7 +45,7 @@ final class ModelLink {
     private final SimulatedAgent agent;
     private final Set<String> knownKeys = new HashSet<>();
 
-    /** When each receiver responded again after a timeout; {@link Instant#MAX} if it has not. */
+    /** When each receiver responded again after a timeout or a reset; {@link Instant#MAX} if it has not. */
     private final Map<ModelReceiver, Instant> respondedAgainAt = new HashMap<>();
 
     ModelLink(Simulation world, SimulatedAgent agent) {
@@ -58,7 +58,7 @@ final class ModelLink {
     }
 
     /** Whether the agent could reach the receiver, but it was failing to respond at or after this time. */
-    boolean hasTimedOutSince(ModelReceiver receiver, Instant time) {
+    boolean hasFailedSince(ModelReceiver receiver, Instant time) {
         return respondedAgainAt.getOrDefault(receiver, Instant.MIN).isAfter(time);
     }
 
@@ -77,6 +77,7 @@ final class ModelLink {
         // After the reset, 0.8.0 decides again whether to send the trigger. A failure makes this agent do the same.
         return exchange(receiver, () -> receiver.post(destination, reset, sentAt, false))
                 .onSuccess(accepted -> knownKeys.add(new JsonObject(json).getString("dedup_key")))
+                .andThen(done -> respondedAgainAt.put(receiver, Instant.MAX))
                 .transform(done -> Future.failedFuture(unreachable()));
     }
 
@@ -114,6 +115,9 @@ final class ModelLink {
     private <T> Future<T> exchange(ModelReceiver receiver, Supplier<Future<T>> request) {
         Promise<T> promise = Promise.promise();
         if (cut || resetsConnection.test(receiver)) {
+            if (!cut) {
+                respondedAgainAt.put(receiver, Instant.MAX);
+            }
             var unused = agent.after(cut ? TIMEOUT_MILLIS : USUAL_MILLIS, () -> promise.fail(unreachable()));
             return promise.future();
         }

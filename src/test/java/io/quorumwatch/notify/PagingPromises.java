@@ -35,7 +35,7 @@ final class PagingPromises {
         }
     }
 
-    /** No alert begins to page for a fault that had ended before its request was sent, unless it reports repeated outages. */
+    /** No alert begins to page for a fault that had ended before its request was sent, unless it is a real outage that follows another outage alert. */
     private void checkOpening(ModelReceiver receiver, Message message) {
         if (message.severity() == null || !message.severity().pages()) {
             openPages.get(receiver).remove(message.key());
@@ -56,9 +56,9 @@ final class PagingPromises {
         boolean present = faults(cluster).anyMatch(each -> each.until().isAfter(known));
         boolean repeated = (receiver.equals(receivers.slack) || isOutage(message))
                 && faults(cluster)
-                                .filter(each -> each.kind() == FaultKind.OUTAGE)
-                                .count()
-                        > 1;
+                        .filter(each -> each.kind() != FaultKind.LESSER_PAGE)
+                        .skip(1)
+                        .anyMatch(each -> each.kind() == FaultKind.OUTAGE);
         check(present || repeated, cluster, receiver.kind + " paged for a fault that had ended");
     }
 
@@ -66,7 +66,7 @@ final class PagingPromises {
     private boolean hasPagerFailedSince(Instant time) {
         return Stream.of(receivers.pagerDuty, receivers.alertmanager)
                 .anyMatch(pager -> world.dead.contains(pager)
-                        || receivers.agents.stream().anyMatch(agent -> agent.link.hasTimedOutSince(pager, time)));
+                        || receivers.agents.stream().anyMatch(agent -> agent.link.hasFailedSince(pager, time)));
     }
 
     /**

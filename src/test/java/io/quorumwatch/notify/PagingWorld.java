@@ -166,6 +166,11 @@ final class PagingWorld {
         return lesser.contains(cluster) && witnesses.contains(agent);
     }
 
+    /** Whether a fleet's lesser page depends on one agent, so that it opens or reopens when the cluster changes its owner. */
+    boolean hasLesserPageWithOneWitness() {
+        return layout.fleet() && !lesser.isEmpty() && witnesses.size() == 1;
+    }
+
     void beginOutage(List<String> failing) {
         note("outage of " + failing);
         down.addAll(failing);

@@ -41,8 +41,8 @@ class PagingWorldTest {
 
     private static final int REPEAT_SECONDS = 300;
 
-    /** It draws a fleet with more than 20 clusters. */
-    private static final int LARGE_FLEET = 55;
+    /** Seed 55 draws a fleet with more than 20 clusters. The others are regressions. */
+    private static final int[] FURTHER_SEEDS = {55, 158, 166};
 
     private Random random;
     private PagingWorld world;
@@ -51,7 +51,7 @@ class PagingWorldTest {
     static IntStream seeds() {
         String chosen = System.getProperty("seed");
         return chosen == null
-                ? IntStream.concat(Seeds.first(8), IntStream.of(LARGE_FLEET)).distinct()
+                ? IntStream.concat(Seeds.first(8), IntStream.of(FURTHER_SEEDS)).distinct()
                 : Stream.of(chosen.split(",")).mapToInt(Integer::parseInt);
     }
 
@@ -114,29 +114,31 @@ class PagingWorldTest {
         world.beginOutage(failing);
         if (disturbance == Disturbance.ALL_BLIND) {
             world.blind(world.agents);
-        } else if (disturbance == Disturbance.ONE_BLIND && world.agents.size() == 1) {
-            // Nobody else could see the outage.
-            world.agents.get(0).blind = false;
+        } else if (disturbance == Disturbance.ONE_BLIND
+                && (world.agents.size() == 1 || (world.layout.fleet() && world.replicas == 1))) {
+            // No other agent watches its clusters, so the outage can only be seen once its sight returns.
+            world.agents.forEach(agent -> agent.blind = false);
         }
         world.run(settlingSeconds()
                 + (disturbance == Disturbance.NONE ? 0 : MAX_DISTURBANCE_SECONDS)
                 + (disturbance == Disturbance.TRIGGERS_DROPPED ? REPEAT_SECONDS : 0));
-        failing.forEach(cluster -> promises.checkLastingOutage(cluster, since, maxWakeUps(disturbance)));
+        failing.forEach(cluster -> promises.checkLastingOutage(cluster, since, maxWakeUps(disturbance, since)));
         if (random.nextBoolean()) {
             silencePages();
         }
     }
 
     /** One outage wakes a person once, with the exceptions that the manual lists under "When one outage pages twice". */
-    private int maxWakeUps(Disturbance disturbance) {
+    private int maxWakeUps(Disturbance disturbance, Instant since) {
         Layout layout = world.layout;
         int wakeUps = layout.independent() ? layout.agents() : 1;
         wakeUps += layout.releasedPeer() ? 1 : 0;
+        wakeUps += disturbance != Disturbance.NONE && world.hasLesserPageWithOneWitness() ? 1 : 0;
         return wakeUps
                 + switch (disturbance) {
                     // The isolated agent pages for itself, and again when it sees that the cluster is down.
                     case ONE_ISOLATED -> 2;
-                    case REPLACED -> layout.fleet() ? 0 : 1;
+                    case REPLACED -> world.stateLostAt.isAfter(since) ? 1 : 0;
                     default -> 0;
                 };
     }
@@ -219,7 +221,7 @@ class PagingWorldTest {
                 world.after(start + seconds / 4, agent + " is " + disturbance, () -> {
                     if (disturbance == Disturbance.REPLACED) {
                         agent.loseState();
-                        if (!world.layout.fleet()) {
+                        if (!world.layout.fleet() || agent.diedWithUnsharedOutage()) {
                             world.stateLostAt = world.now();
                         }
                     }
