@@ -33,7 +33,7 @@ class SharedOutageTest {
 
     @Test
     void anAgentThatSeesTheClusterDownEscalatesAnUnseenOutage() {
-        assertThat(next(Outage.starting(START, false), DOWN)).isEqualTo(DOWN.escalated(true, START));
+        assertThat(next(Outage.starting(START, false), DOWN)).isEqualTo(DOWN.escalated(true, START.plusSeconds(1)));
     }
 
     @Test

@@ -154,7 +154,7 @@ class PodGuardVertxTest {
         replaceWith(Revision.NEVER_JOINS);
         cluster.pass(90);
         assertThat(refusal(1))
-                .contains("etcd-2 does not serve. Next step: ", "Search the log")
+                .contains("etcd-2 does not serve. Next step: ", "Read the end of the log of etcd-2")
                 .doesNotContain("delete");
 
         cluster.kubernetes.revision = Revision.SOUND;

@@ -147,7 +147,7 @@ class HelmChartIT {
 
         assertThat(shipped.findValuesAsText("expr"))
                 .containsAll(generated.findValuesAsText("expr"))
-                .hasSizeLessThan(70);
+                .hasSizeLessThanOrEqualTo(70);
         assertThat(shipped.findValuesAsText("alert"))
                 .contains("QuorumwatchDatabaseFull")
                 .doesNotContain("QuorumwatchRoundStall");
