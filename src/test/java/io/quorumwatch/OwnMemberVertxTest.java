@@ -3,11 +3,13 @@ package io.quorumwatch;
 import static io.quorumwatch.RaftWorld.reply;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Severity;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -77,6 +79,36 @@ class OwnMemberVertxTest {
         assertThat(world.advice("n1").getString("message")).contains("sees only n1");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void exportsNoFigureAboutTheGroup(Setup chosen) throws Exception {
+        start(chosen, reply("follower", "n2", "n2"));
+        for (JsonObject reply : List.of(reply("follower", "n2", "n2"), reply("leader", "n1", "n2"))) {
+            replyWith(reply);
+            world.run(10);
+
+            assertThat(world.get("/metrics"))
+                    .contains("quorumwatch_member_serving{", "quorumwatch_raft_commit_index{")
+                    .doesNotContainPattern(
+                            "quorumwatch_(failure_tolerance|leaders|leader_changes_total|bonds|link_up)\\{")
+                    .doesNotContain("\"n2\"");
+            assertThat(new JsonObject(world.get("/api/v1/clusters/orders")).getMap())
+                    .containsEntry("failure_tolerance", null)
+                    .containsEntry("votes", 0);
+        }
+    }
+
+    @Test
+    void givesItsMembersOwnReasonAndClaimsNoOutage() throws Exception {
+        start(Setup.OWN_MEMBER, reply("follower", "n2", "n2"));
+        replyWith(JsonObject.of("error", "disk full"));
+        world.run(3);
+
+        ComponentHealth service = world.agent.health().components().get("orders/service");
+        assertThat(service.reason()).isEqualTo("member-unhealthy");
+        assertThat(service.details()).containsEntry("state", "unknown");
+    }
+
     static Stream<Arguments> cutOffs() {
         return Stream.of(Setup.values())
                 .flatMap(setup -> Stream.of(
@@ -98,6 +130,8 @@ class OwnMemberVertxTest {
 
         assertThat(world.statuses).containsOnly(HealthStatus.NOT_READY);
         assertThat(world.get("/health/orders/members/n1")).contains("cut-off");
+        assertThat(world.agent.health().components().get("orders/service").reason())
+                .isEqualTo("member-cut-off");
         assertThat(world.incident().severity()).isEqualTo(Severity.PAGE);
         assertThat(world.incident().summary())
                 .startsWith("orders may not be serving: n1 is out of contact with a majority");

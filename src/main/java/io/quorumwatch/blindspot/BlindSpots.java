@@ -38,7 +38,7 @@ public final class BlindSpots {
     public static List<BlindSpot> of(CaseFile file, Instant now) {
         List<BlindSpot> spots = new ArrayList<>(MistakenAddresses.of(file));
         spots.addAll(promotedLearners(file));
-        spots.addAll(MembershipBlindSpots.of(file.state()));
+        spots.addAll(MembershipBlindSpots.of(file.state(), now));
         spots.addAll(unavailableProbes(file));
         spots.addAll(uncheckedPeerCertificates(file.state()));
         spots.addAll(CheckBlindSpots.of(file.state()));

@@ -5,8 +5,9 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.ReportedPeers;
+import io.quorumwatch.state.picture.Presence;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,7 +19,7 @@ final class MembershipBlindSpots {
 
     private MembershipBlindSpots() {}
 
-    static List<BlindSpot> of(ClusterState state) {
+    static List<BlindSpot> of(ClusterState state, Instant now) {
         String cluster = state.plan().watched();
         List<BlindSpot> spots = new ArrayList<>();
         for (ObservedMember member : state.members()) {
@@ -33,14 +34,14 @@ final class MembershipBlindSpots {
         }
         Membership membership = state.membership();
         int unwatched = membership.votes() - membership.voters().size();
-        OwnView own = OwnView.of(state);
+        Presence own = state.picture(now).ownMember();
         int unknown = ReportedPeers.unknownPeers(state);
         if (own != null) {
             spots.add(new BlindSpot(
                     cluster,
                     null,
                     CONDITIONS,
-                    "the agent sees only " + own.member().name() + ", so it approves no restart",
+                    "the agent sees only " + own.member() + ", so it approves no restart",
                     "Let one agent watch all members, over HTTP or a clustered event bus."));
         } else if (unknown > 0) {
             spots.add(

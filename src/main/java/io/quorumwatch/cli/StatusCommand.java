@@ -23,6 +23,7 @@ import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.log.LogFormat;
 import io.quorumwatch.log.Logging;
+import io.quorumwatch.state.Service;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -340,7 +341,7 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     private static boolean blind(String reason) {
-        return reason.equals("cannot-see")
+        return Service.isUnseen(reason)
                 || Arrays.stream(UnknownReason.values())
                         .anyMatch(each -> each.word().equals(reason));
     }

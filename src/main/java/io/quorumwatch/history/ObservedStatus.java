@@ -18,11 +18,8 @@ enum ObservedStatus {
     NOT_READY;
 
     /** These give status 503 although nothing is known to be wrong with the cluster. */
-    private static final Set<String> UNSEEN = Set.of(
-            UnknownReason.NOT_LOOKED_YET.word(),
-            UnknownReason.STALE.word(),
-            Service.Reason.CANNOT_SEE.word(),
-            Condition.WATCHER_BLIND.key());
+    private static final Set<String> UNSEEN =
+            Set.of(UnknownReason.NOT_LOOKED_YET.word(), UnknownReason.STALE.word(), Condition.WATCHER_BLIND.key());
 
     /** The status of one cluster in a report. */
     static ObservedStatus of(HealthReport report, String cluster) {
@@ -38,6 +35,8 @@ enum ObservedStatus {
             boolean starting = UnknownReason.isStartup(String.valueOf(component.reason()));
             return component.status() == HealthStatus.READY || starting ? READY : AFFECTED;
         }
-        return UNSEEN.contains(String.valueOf(component.reason())) ? UNKNOWN : NOT_READY;
+        return Service.isUnseen(component.reason()) || UNSEEN.contains(String.valueOf(component.reason()))
+                ? UNKNOWN
+                : NOT_READY;
     }
 }

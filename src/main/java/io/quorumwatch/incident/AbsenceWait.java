@@ -10,7 +10,6 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -94,6 +93,8 @@ final class AbsenceWait {
                     absence.from().plus(LongerWaits.forAbsence(state.plan())).plus(CATCH_UP));
         }
         // It takes several failed scrapes to make the condition pending, also after a restart of the agent.
-        return !state.allScraped() || (member.scrapeFailure() != null && !OwnView.excludes(state, member.name()));
+        return !state.allScraped()
+                || (member.scrapeFailure() != null
+                        && state.picture(now).presence(member.name()).isInView());
     }
 }

@@ -7,7 +7,6 @@ import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.StalledChain;
@@ -40,7 +39,7 @@ final class ImpactRule {
             if (!serving.serves()
                     && serving.reason() != Serving.Reason.LEARNER
                     && member.latest() != null
-                    && !OwnView.excludes(state, member.name())) {
+                    && state.picture(now).presence(member.name()).isInView()) {
                 members.put(member.name(), serving.label());
             }
         }

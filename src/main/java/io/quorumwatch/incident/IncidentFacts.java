@@ -19,7 +19,6 @@ import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Link;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.picture.Change;
 import io.quorumwatch.state.picture.Leadership;
@@ -257,9 +256,6 @@ final class IncidentFacts {
     }
 
     private List<IncidentFact> ofMember(Presence member) {
-        if (OwnView.excludes(state, member.member())) {
-            return List.of();
-        }
         List<IncidentFact> facts = new ArrayList<>();
         List<String> name = List.of(member.member());
         RequestFailure failure = member.failure();

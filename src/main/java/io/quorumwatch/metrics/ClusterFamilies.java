@@ -19,6 +19,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -33,6 +34,14 @@ final class ClusterFamilies {
     }
 
     private static final Map<MetricNames, Family> FAMILIES = new EnumMap<>(MetricNames.class);
+
+    /** One member's reply cannot show these. */
+    private static final Set<MetricNames> OF_THE_GROUP = Set.of(
+            MetricNames.LEADERS,
+            MetricNames.LEADER_CHANGES,
+            MetricNames.BONDS,
+            MetricNames.LINK_UP,
+            MetricNames.FAILURE_TOLERANCE);
 
     static {
         FAMILIES.put(MetricNames.CONDITION_FIRING, ClusterFamilies::conditionFiring);
@@ -91,7 +100,7 @@ final class ClusterFamilies {
 
     static void collect(MetricNames name, FamilySamples samples, ClusterMeters cluster, Instant now) {
         Family family = FAMILIES.get(name);
-        if (family != null) {
+        if (family != null && !(OF_THE_GROUP.contains(name) && cluster.ownMember(now) != null)) {
             family.collect(samples, cluster, now);
         }
     }
@@ -163,7 +172,7 @@ final class ClusterFamilies {
     }
 
     private static void memberServing(FamilySamples samples, ClusterMeters cluster, Instant now) {
-        for (String member : cluster.members()) {
+        for (String member : cluster.membersInView(now)) {
             samples.add(cluster.serving(member, now).serves() ? 1 : 0, cluster.name(), member);
         }
     }

@@ -21,6 +21,7 @@ import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.VerdictEntry;
 import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.picture.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -186,6 +187,16 @@ final class ClusterMeters {
         return cluster.members();
     }
 
+    @Nullable
+    Presence ownMember(Instant now) {
+        return state == null ? null : state.picture(now).ownMember();
+    }
+
+    Set<String> membersInView(Instant now) {
+        Presence own = ownMember(now);
+        return own == null ? members() : Set.of(own.member());
+    }
+
     /** The member's last reading; null when there is none or it is too old to stand for the member. */
     @Nullable
     MemberReading reading(String member, Instant now) {
@@ -199,7 +210,7 @@ final class ClusterMeters {
 
     List<MemberReading> readings(Instant now) {
         List<MemberReading> present = new ArrayList<>(members().size());
-        for (String member : members()) {
+        for (String member : membersInView(now)) {
             MemberReading reading = reading(member, now);
             if (reading != null) {
                 present.add(reading);

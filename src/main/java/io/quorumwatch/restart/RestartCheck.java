@@ -10,7 +10,6 @@ import io.quorumwatch.health.MemberState;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
 import io.quorumwatch.state.Serving;
@@ -97,9 +96,8 @@ final class RestartCheck {
     }
 
     private Optional<RestartAdvice> checkOwnView() {
-        return Optional.ofNullable(OwnView.of(state))
-                .map(own -> own.member().name())
-                .map(seen -> advice(Reason.MEMBERSHIP_UNKNOWN, List.of(target.name()), text.ownView(seen)));
+        return Optional.ofNullable(state.picture(now).ownMember())
+                .map(own -> advice(Reason.MEMBERSHIP_UNKNOWN, List.of(target.name()), text.ownView(own.member())));
     }
 
     private Optional<RestartAdvice> checkFence() {

@@ -37,7 +37,7 @@ final class ReadinessRules {
         Serving serving = cluster.serving(member.name(), now);
         Serving state = serving.serves() ? Objects.requireNonNullElse(lastingFailure(), serving) : serving;
         if (state.serves()) {
-            boolean unproven = ReportedPeers.lacksContact(cluster, member)
+            boolean unproven = ReportedPeers.lacksContact(cluster, member, now)
                     && !cluster.service(now).ready();
             return new MemberReadiness(unproven ? Serving.UNKNOWN : state, null);
         }

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Catalogue;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 
 /** For a profile without a client check, whose members report their own role and peers. A role alone may be long out of date. */
 public final class ReportedPeers {
@@ -38,6 +39,14 @@ public final class ReportedPeers {
         return member != null && hasError(cluster.plan().catalogue(), member.signals());
     }
 
+    /** Whether the member reports that it leads without hearing a majority, or that it hears no leader. */
+    public static boolean isCutOff(ClusterState cluster, String name) {
+        Signals signals = Objects.requireNonNull(cluster.member(name)).signals();
+        return signals.isTrue(Signal.LEADS)
+                ? signals.get(HEARD_VOTERS) + 1 < cluster.membership().majority()
+                : signals.isFalse(Signal.HEARS_LEADER) || signals.get(SIGNAL) == 0;
+    }
+
     /** How many peers may have a vote that is not counted. None do once the voters are known. */
     public static int unknownPeers(ClusterState cluster) {
         if (cluster.membership().listed() || cluster.plan().saysCommitteeSize()) {
@@ -63,9 +72,9 @@ public final class ReportedPeers {
     }
 
     /** Whether nothing but progress can show that this member is in contact with its group. */
-    static boolean lacksContact(ClusterState cluster, ObservedMember member) {
+    static boolean lacksContact(ClusterState cluster, ObservedMember member, Instant now) {
         return areRequired(cluster.plan().catalogue())
-                && (cluster.membership().votes() > 1 || OwnView.appliesTo(cluster))
+                && (cluster.membership().votes() > 1 || cluster.picture(now).ownMember() != null)
                 && !(member.signals().get(SIGNAL) > 0);
     }
 

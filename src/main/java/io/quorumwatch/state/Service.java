@@ -42,12 +42,25 @@ public record Service(@Nullable Reason reason, @Nullable Instant since) {
         /** There is a leader, but the write check fails. */
         WRITES_FAILING(true),
         /** Every member fails its clients, or the leader cannot commit. */
-        MEMBERS_FAILING(true);
+        MEMBERS_FAILING(true),
+        /** The only member in view hears neither a leader nor a majority. */
+        MEMBER_CUT_OFF(false),
+        /** The only member in view applies entries late, or not at all. */
+        MEMBER_STALLED(false),
+        /** The only member in view reports an error. */
+        MEMBER_UNHEALTHY(false),
+        /** The only member in view has not caught up since it started. */
+        MEMBER_STARTING(false);
 
         private final boolean provesOutage;
 
         Reason(boolean provesOutage) {
             this.provesOutage = provesOutage;
+        }
+
+        /** Whether members that the agent does not see may serve. */
+        boolean isUnseen() {
+            return !provesOutage && this != UNCONFIRMED && this != NOT_SCRAPED && this != STALE;
         }
 
         @Override
@@ -76,6 +89,12 @@ public record Service(@Nullable Reason reason, @Nullable Instant since) {
     /** {@code serving}, {@code not-serving} or {@code unknown}. */
     public String state() {
         return serves() ? Serving.SERVING : fails() ? "not-serving" : "unknown";
+    }
+
+    /** Whether this reason of a health component says that members which the agent does not see may serve. Internal. */
+    public static boolean isUnseen(@Nullable String reason) {
+        return Stream.of(Reason.values())
+                .anyMatch(each -> each.isUnseen() && each.word().equals(reason));
     }
 
     /** Whether this reason of a health component is that of a service that {@link #fails}. */

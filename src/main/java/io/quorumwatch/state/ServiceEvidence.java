@@ -14,6 +14,7 @@ import io.quorumwatch.state.picture.Vacancy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** What the latest readings of all members show about a cluster's service. {@link ServiceHistory} adds the time. */
@@ -80,7 +81,7 @@ final class ServiceEvidence {
         boolean advances = member.up()
                 && (member.increase(Signal.COMMIT_INDEX) > 0 || member.increase(Signal.ROUNDS_FINALIZED) > 0);
         boolean active = advances || member.passesConsensusCheck();
-        if (!hasQuorum(member) || (!active && ReportedPeers.lacksContact(cluster, member))) {
+        if (!hasQuorum(member) || (!active && ReportedPeers.lacksContact(cluster, member, now))) {
             return Proof.NONE;
         }
         if (!advances && mayHaveLostMajority()) {
@@ -205,8 +206,10 @@ final class ServiceEvidence {
         if (StuckLeader.of(cluster, now) != null) {
             return Reason.MEMBERS_FAILING;
         }
-        if (OwnView.appliesTo(cluster)) {
-            return Reason.CANNOT_SEE;
+
+        Presence own = cluster.picture(now).ownMember();
+        if (own != null) {
+            return reasonOf(cluster.serving(own.member(), now));
         }
         List<ObservedMember> members = members();
         List<String> unseen = members.stream()
@@ -235,6 +238,16 @@ final class ServiceEvidence {
             return Reason.NO_LEADER;
         }
         return members.stream().anyMatch(ServiceEvidence::failsWrites) ? Reason.WRITES_FAILING : Reason.MEMBERS_FAILING;
+    }
+
+    private static Reason reasonOf(Serving ownMember) {
+        return switch (Objects.requireNonNullElse(ownMember.reason(), Serving.Reason.UNKNOWN)) {
+            case CUT_OFF -> Reason.MEMBER_CUT_OFF;
+            case STALLED, LAGGING -> Reason.MEMBER_STALLED;
+            case UNHEALTHY -> Reason.MEMBER_UNHEALTHY;
+            case STARTING -> Reason.MEMBER_STARTING;
+            default -> Reason.CANNOT_SEE;
+        };
     }
 
     /**

@@ -81,7 +81,7 @@ record ServiceHistory(
     /** Whether the leader or most members do not respond. Otherwise the scrapes decide, because they are more recent than any round. */
     private static boolean showsTooLittle(ClusterState cluster, ServiceEvidence evidence) {
         ObservedMember leader = cluster.lastLeader();
-        return leader == null || !leader.up() || evidence.reason() == Reason.CANNOT_SEE;
+        return leader == null || !leader.up() || evidence.reason().isUnseen();
     }
 
     private static Evidence withoutAllowance(
@@ -92,7 +92,10 @@ record ServiceHistory(
         if (cluster.members().stream().noneMatch(member -> member.up() || member.stopped())) {
             return Evidence.BLIND;
         }
-        return service.ready() && proof == Proof.NONE && showsFailure(cluster) && evidence.reason() != Reason.CANNOT_SEE
+        return service.ready()
+                        && proof == Proof.NONE
+                        && showsFailure(cluster)
+                        && !evidence.reason().isUnseen()
                 ? Evidence.FAILS
                 : Evidence.UNDECIDED;
     }

@@ -80,9 +80,8 @@ final class Symptoms {
         if (signals.isTrue(Signal.LEADS) && cluster.commitsWithMajority(member, now)) {
             return false;
         }
-        OwnView own = OwnView.of(cluster);
-        if (own != null) {
-            return own.isCutOff();
+        if (picture.ownMember() != null) {
+            return ReportedPeers.isCutOff(cluster, member.name());
         }
         if (signals.isFalse(Signal.HEARS_LEADER) || isMajorityStopped() || followsNobody()) {
             return true;
@@ -139,7 +138,7 @@ final class Symptoms {
     /** Whether another member leads or may lead unseen, or the system has no elections. */
     boolean othersHaveLeader() {
         return plan.timing(Condition.LEADER_ABSENT) == null
-                || OwnView.appliesTo(cluster)
+                || picture.ownMember() != null
                 || cluster.claimants().stream().anyMatch(leader -> leader.up() && !leader.equals(member));
     }
 

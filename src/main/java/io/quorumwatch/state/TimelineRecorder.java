@@ -95,8 +95,9 @@ record TimelineRecorder(
         if (round != null && awaitsRound(cluster, evidence, now)) {
             return decided(down(cluster, round, now, "no-round"), now);
         }
+        boolean unseen = reason != null && reason.isUnseen();
         if (evidence == Evidence.SERVES) {
-            return served(cluster, reason == Service.Reason.CANNOT_SEE, now);
+            return served(cluster, unseen, now);
         }
         Instant since = unprovenSince(cluster, now);
         if (evidence == Evidence.FAILS) {
@@ -108,7 +109,7 @@ record TimelineRecorder(
                             Objects.requireNonNull(reason).word()),
                     now);
         }
-        boolean staysUnseen = timeline.kind() == Kind.UNSEEN && reason == Service.Reason.CANNOT_SEE;
+        boolean staysUnseen = timeline.kind() == Kind.UNSEEN && unseen;
         if (evidence == Evidence.BLIND || staysUnseen || now.isAfter(since.plus(MAX_PENDING))) {
             return decided(timeline.with(unseen(since, now, Service.Reason.CANNOT_SEE)), now);
         }

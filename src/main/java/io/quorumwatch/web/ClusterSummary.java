@@ -49,6 +49,7 @@ public final class ClusterSummary {
 
     static JsonObject counts(ClusterSnapshot cluster) {
         List<Verdict> findings = cluster.findings();
+        boolean seesGroup = cluster.state().picture(cluster.at()).ownMember() == null;
         long up = cluster.members().values().stream().filter(MemberSnapshot::up).count();
         return new JsonObject()
                 .put("name", cluster.name())
@@ -60,10 +61,10 @@ public final class ClusterSummary {
                 .put("members", JsonObject.of("total", cluster.members().size(), "up", up))
                 .put(SERVING, new JsonObject(cluster.state().servingJson(cluster.at())))
                 .put("findings", byState(findings))
-                .put("votes", cluster.votes())
+                .put("votes", seesGroup ? cluster.votes() : 0)
                 .put(
                         "unwatched_voters",
-                        cluster.state().membership().unwatched().size())
+                        seesGroup ? cluster.state().membership().unwatched().size() : 0)
                 .put("removed", new JsonArray(cluster.state().membership().removed()))
                 .put("quorum_lost", findings.stream().anyMatch(ClusterSummary::isQuorumLoss))
                 .put(

@@ -1326,7 +1326,7 @@ components:
           type: object
           properties: {firing: {type: integer}, pending: {type: integer}, unknown: {type: integer}}
         labels: {type: object, additionalProperties: {type: string}, description: Its configured labels.}
-        votes: {type: integer, description: Expected number of voters; 0 for systems without consensus.}
+        votes: {type: integer, description: Expected number of voters; 0 for systems without consensus and in an agent that sees only its own member.}
         unwatched_voters: {type: integer, description: Listed voters that are not configured.}
         removed: {type: array, items: {type: string}, description: Configured members that the cluster no longer lists.}
         quorum_lost: {type: boolean, description: Whether no connected group of voters has a majority.}

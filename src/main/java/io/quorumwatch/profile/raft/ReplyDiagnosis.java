@@ -12,8 +12,9 @@ import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
+import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.StuckLeader;
+import io.quorumwatch.state.picture.Presence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -35,14 +36,13 @@ public final class ReplyDiagnosis implements Diagnosis {
 
     @Override
     public List<Fact> excludes(Hypothesis other, CaseFile file, Instant now) {
-        OwnView own = OwnView.of(file.state());
+        Presence own = file.state().picture(now).ownMember();
         MemberCase member = file.member(other.subject());
         boolean blamesTheUnseen = member == null
                 ? Set.of(Cause.WATCHER_CUT_OFF, "unmonitored-member-down").contains(other.cause())
-                : OwnView.excludes(file.state(), member.name());
-        if (own != null && own.member().up() && blamesTheUnseen) {
-            return List.of(
-                    Fact.observed(() -> "the agent sees only " + own.member().name()));
+                : !member.presence().isInView();
+        if (own != null && own.responds() && blamesTheUnseen) {
+            return List.of(Fact.observed(() -> "the agent sees only " + own.member()));
         }
         return member == null || !SUPERSEDED.contains(other.cause())
                 ? List.of()
@@ -70,8 +70,9 @@ public final class ReplyDiagnosis implements Diagnosis {
                     "it leads, and has applied nothing while committed entries wait",
                     "");
         }
-        OwnView own = OwnView.of(file.state());
-        return own != null && own.isCutOff() && !file.state().service(now).serves()
+        return file.state().picture(now).ownMember() != null
+                        && ReportedPeers.isCutOff(file.state(), member.name())
+                        && !file.state().service(now).serves()
                 ? proven("own-member-cut-off", member, "it hears neither a leader nor a majority of the voters", "")
                 : Optional.empty();
     }

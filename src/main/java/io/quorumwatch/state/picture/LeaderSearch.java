@@ -3,7 +3,6 @@ package io.quorumwatch.state.picture;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.picture.Leadership.Kind;
 import io.quorumwatch.state.picture.Leadership.Sign;
 import io.quorumwatch.time.Instants;
@@ -107,7 +106,7 @@ record LeaderSearch(
     }
 
     private @Nullable UnknownReason doubt(boolean shows, boolean ruledOut, boolean started) {
-        if (OwnView.appliesTo(state)) {
+        if (presences.own() != null) {
             return UnknownReason.MAJORITY_UNSEEN;
         }
         UnknownReason blind = quorum.blindSpot();

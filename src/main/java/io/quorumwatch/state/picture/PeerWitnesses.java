@@ -3,7 +3,6 @@ package io.quorumwatch.state.picture;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.picture.Presence.Witness;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,12 +37,9 @@ final class PeerWitnesses {
                 }
             }
         }
-        // A single member cannot tell a lost peer from its own isolation.
-        anyReport = !OwnView.appliesTo(state)
-                && group.stream()
-                        .anyMatch(peer -> peer.reachable(now)
-                                && (peer.signals().has(Signal.BONDS)
-                                        || !peer.links().isEmpty()));
+        anyReport = group.stream()
+                .anyMatch(peer -> peer.reachable(now)
+                        && (peer.signals().has(Signal.BONDS) || !peer.links().isEmpty()));
         group.stream()
                 .filter(member -> anyReport && member.stopped() && !isNamedAsLinked(member))
                 .forEach(refusing::add);

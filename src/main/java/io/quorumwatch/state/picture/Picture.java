@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** What all witnesses together show of a cluster at one time. Immutable. */
 public final class Picture {
@@ -55,6 +56,14 @@ public final class Picture {
     /** A name that is not configured is {@link Presence.Kind#UNKNOWN}. */
     public Presence presence(String member) {
         return presences.of(member);
+    }
+
+    /**
+     * The only member in view, as when each JVM of a group embeds an agent; null if the agent is meant to see the group. Its report can
+     * prove service, but a member that is cut off cannot tell whether the others serve without it.
+     */
+    public @Nullable Presence ownMember() {
+        return presences.own();
     }
 
     public LinkGraph links() {

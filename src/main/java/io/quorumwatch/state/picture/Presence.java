@@ -36,6 +36,8 @@ public record Presence(
         LOST,
         /** Its port refuses connections, and no witness contradicts that it has stopped. */
         STOPPED,
+        /** It is in another JVM, and this agent sees only its own member. Its silence is no fault. */
+        OUT_OF_VIEW,
         /** It does not respond, and the other witnesses are silent or disagree. */
         UNKNOWN
     }
@@ -87,6 +89,10 @@ public record Presence(
 
     public boolean isJoined() {
         return kind == Kind.JOINED;
+    }
+
+    public boolean isInView() {
+        return kind != Kind.OUT_OF_VIEW;
     }
 
     /** Whether its process is proven to run. */

@@ -3,10 +3,12 @@ package io.quorumwatch.state.picture;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Lifecycle;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.picture.Presence.Kind;
 import io.quorumwatch.state.picture.Presence.Witness;
 import io.quorumwatch.time.Instants;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Weighs the witnesses of each member's {@link Presence}. */
 final class Presences {
@@ -25,13 +28,20 @@ final class Presences {
     private final List<Presence> all;
     private final List<Presence> group;
     private final int unidentified;
+    private final @Nullable String own;
 
     Presences(ClusterState state, CommitProof proof, Instant now) {
+        own = findOwnMember(state);
         PeerWitnesses peers = new PeerWitnesses(state, now);
         unidentified = peers.unidentified();
         List<Presence> weighed = new ArrayList<>();
         for (ObservedMember member : state.members()) {
-            weighed.add(member.reachable(now) ? responding(member) : missing(state, member, peers));
+            if (own != null && !own.equals(member.name())) {
+                weighed.add(new Presence(
+                        member.name(), Kind.OUT_OF_VIEW, member.failingSince(), Set.of(), Claim.NONE, null, null));
+            } else {
+                weighed.add(member.reachable(now) ? responding(member) : missing(state, member, peers));
+            }
         }
         List<Presence> outlasted = weighed.stream()
                 .filter(each -> each.isGone() && state.membership().voters().contains(each.member()))
@@ -45,6 +55,28 @@ final class Presences {
                 .filter(each -> state.membership().group().contains(each.member()))
                 .toList();
         all.forEach(each -> byName.put(each.member(), each));
+    }
+
+    private static @Nullable String findOwnMember(ClusterState state) {
+        if (!ReportedPeers.areRequired(state.plan().catalogue())
+                || state.membership().size() < 2) {
+            return null;
+        }
+        List<ObservedMember> visible = state.members().stream()
+                .filter(each -> !hasNeverBeenOnTheBus(each))
+                .toList();
+        return visible.size() == 1 && visible.get(0).lastSuccess() != null
+                ? visible.get(0).name()
+                : null;
+    }
+
+    /** JVMs that share a configuration list each other's addresses, although their event buses are separate. */
+    private static boolean hasNeverBeenOnTheBus(ObservedMember member) {
+        RequestFailure failure = member.scrapeFailure();
+        return member.lastSuccess() == null
+                && failure != null
+                && failure.kind() == RequestFailure.Kind.UNREACHABLE
+                && EventBusAddress.of(member.config()) != null;
     }
 
     private static Presence responding(ObservedMember member) {
@@ -151,6 +183,11 @@ final class Presences {
                 presence.claim(),
                 presence.failure(),
                 presence.pod());
+    }
+
+    @Nullable
+    Presence own() {
+        return byName.get(own);
     }
 
     List<Presence> all() {

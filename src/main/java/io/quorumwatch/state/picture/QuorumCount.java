@@ -5,7 +5,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.OwnView;
+import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.picture.Presence.Witness;
 import io.quorumwatch.state.picture.Quorum.Basis;
 import java.time.Instant;
@@ -16,8 +16,8 @@ record QuorumCount(ClusterState state, Presences presences, LinkGraph links, Com
 
     Quorum derive(Restored restored, @Nullable Quorum before) {
         Voters voters = Voters.of(state, presences, restored, now);
-        OwnView own = OwnView.of(state);
-        // The voters that are out of sight count as connected, so that they raise no warning.
+        Presence own = presences.own();
+        // Nothing shows that a voter out of view lacks a link.
         int connected = own != null
                 ? voters.total()
                 : links.mostConnected(state.membership().voters(), voters.unseen());
@@ -36,8 +36,10 @@ record QuorumCount(ClusterState state, Presences presences, LinkGraph links, Com
                 commits != null || (own != null && basis == Basis.MAJORITY_LINKED) ? null : blindSpot(voters));
     }
 
-    private Basis reportedBy(OwnView own) {
-        return own.member().reachable(now) && !own.isCutOff() ? Basis.MAJORITY_LINKED : Basis.TOO_FEW_SEEN;
+    private Basis reportedBy(Presence own) {
+        return own.responds() && !ReportedPeers.isCutOff(state, own.member())
+                ? Basis.MAJORITY_LINKED
+                : Basis.TOO_FEW_SEEN;
     }
 
     private @Nullable Basis commits(Voters voters) {

@@ -11,8 +11,8 @@ import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.Rules;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.TurnedAway;
+import io.quorumwatch.state.picture.Presence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -83,8 +83,8 @@ public final class WatcherRules implements Rules {
     }
 
     private static boolean seesOwnMember(ClusterView view, Instant now) {
-        OwnView own = OwnView.of(view.state());
-        return own != null && own.member().reachable(now);
+        Presence own = view.picture(now).ownMember();
+        return own != null && own.responds();
     }
 
     private static boolean isUnseen(MemberView member, Instant now) {

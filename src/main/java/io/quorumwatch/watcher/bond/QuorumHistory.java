@@ -45,14 +45,17 @@ final class QuorumHistory implements History {
                 : UnknownReason.MAJORITY_UNSEEN;
     }
 
-    static Map<String, Object> evidence(Quorum quorum, int tolerance) {
+    static Map<String, Object> evidence(Instant now, ClusterView view, Quorum quorum) {
+        if (view.picture(now).ownMember() != null) {
+            return Map.of();
+        }
         Voters voters = quorum.voters();
         Signal limit = quorum.margin().limit();
         return new Evidence()
                 .number("largest_fragment", quorum.connected())
                 .number("majority", voters.majority())
                 .number(Figures.COMMITTEE_SIZE, voters.total())
-                .number(Figures.FAILURE_TOLERANCE, tolerance)
+                .number(Figures.FAILURE_TOLERANCE, tolerance(view, quorum))
                 .with("limited_by", limit == null ? null : limit.word())
                 .number("gone", voters.absent())
                 .number("unseen", voters.unseen())

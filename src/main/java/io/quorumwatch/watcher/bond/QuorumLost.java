@@ -16,8 +16,7 @@ record QuorumLost(QuorumHistory history) implements Rule {
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
         Quorum quorum = history.quorum(now, view);
-        Supplier<Map<String, Object>> evidence =
-                () -> QuorumHistory.evidence(quorum, QuorumHistory.tolerance(view, quorum));
+        Supplier<Map<String, Object>> evidence = () -> QuorumHistory.evidence(now, view, quorum);
         if (quorum.status() == Quorum.Status.UNKNOWN) {
             findings.reportUnknown(QUORUM_LOST, null, QuorumHistory.whyUnseen(view, quorum.voters()), evidence);
         } else {

@@ -26,7 +26,7 @@ final class QuorumMargin implements Rule {
     public void evaluate(Instant now, ClusterView view, Findings findings) {
         Quorum quorum = history.quorum(now, view);
         int tolerance = QuorumHistory.tolerance(view, quorum);
-        Supplier<Map<String, Object>> evidence = () -> QuorumHistory.evidence(quorum, tolerance);
+        Supplier<Map<String, Object>> evidence = () -> QuorumHistory.evidence(now, view, quorum);
         if (quorum.status() == Quorum.Status.UNKNOWN) {
             findings.reportUnknown(QUORUM_MARGIN, null, QuorumHistory.whyUnseen(view, quorum.voters()), evidence);
         } else if (quorum.isShortByCount()) {

@@ -6,7 +6,6 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.state.Membership;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.watcher.rule.Rule;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +13,7 @@ import java.util.Map;
 
 /**
  * True when the cluster's member list has a voter that the agent does not scrape. A {@code committee-size} above the configured members says
- * that some voters are left out on purpose, and so does an {@link OwnView}.
+ * that some voters are left out on purpose, and so does an agent that sees only its own member.
  */
 final class VoterUnwatched implements Rule {
 
@@ -29,7 +28,7 @@ final class VoterUnwatched implements Rule {
             return;
         }
         int size = plan.terms().committeeSize();
-        boolean intended = OwnView.appliesTo(view.state())
+        boolean intended = view.picture(now).ownMember() != null
                 || (plan.saysCommitteeSize() && size > membership.group().size() && size >= membership.votes());
         List<String> voters = membership.unwatched().stream()
                 .map(peer -> peer.name() + (peer.peerUrl() == null ? "" : " (peer URL " + peer.peerUrl() + ")"))

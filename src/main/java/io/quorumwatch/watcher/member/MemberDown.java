@@ -9,7 +9,6 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.state.OwnView;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -30,7 +29,7 @@ final class MemberDown implements ScrapedMemberRule {
         Instant since = member.failingSince();
         if (!member.looked()) {
             findings.reportUnknown(MEMBER_DOWN, member.name(), UnknownReason.NOT_LOOKED_YET, evidence);
-        } else if (OwnView.excludes(view.state(), member.name())) {
+        } else if (!view.picture(now).presence(member.name()).isInView()) {
             findings.reportFalse(MEMBER_DOWN, member.name(), evidence);
         } else if (since != null && member.page() == null && now.isBefore(since.plus(FIRST_ANSWER))) {
             findings.reportUnknown(MEMBER_DOWN, member.name(), UnknownReason.NOT_LOOKED_YET, evidence);

@@ -8,7 +8,6 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.state.OwnView;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
@@ -35,7 +34,7 @@ final class NoServingMember implements Rule {
                 || (view.singleLeader(now) == null && !view.state().failsUnderUnseenLeader(now));
         boolean mostUnwatched =
                 view.unnamed() >= view.picture(now).quorum().voters().majority();
-        if (!service.ready() && !service.fails() && OwnView.appliesTo(view.state())) {
+        if (!service.ready() && !service.fails() && view.picture(now).ownMember() != null) {
             findings.reportUnknown(NO_SERVING_MEMBER, null, UnknownReason.MAJORITY_UNSEEN, Map::of);
             return;
         }
