@@ -46,6 +46,8 @@ final class RaftWorld implements AutoCloseable {
     private final Map<String, MessageConsumer<?>> consumers = new ConcurrentHashMap<>();
     private final Map<String, Supplier<JsonObject>> replies = new ConcurrentHashMap<>();
     private final HttpClient client = vertx.createHttpClient();
+    private String deployment;
+
     Agent agent;
 
     /** The reply of a member in an idle group. */
@@ -101,7 +103,11 @@ final class RaftWorld implements AutoCloseable {
                 time,
                 WebConfig.OPEN,
                 List.of()));
-        Waiting.await(vertx.deployVerticle(agent));
+        deployment = Waiting.await(vertx.deployVerticle(agent));
+    }
+
+    void undeploy() throws TimeoutException {
+        await(vertx.undeploy(deployment));
     }
 
     void run(int seconds) throws TimeoutException {

@@ -13,6 +13,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.wiring.AgentRuntime;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -93,7 +94,7 @@ final class WholeAgent {
         Agent agent =
                 new Agent(config(clusters), VertxMetrics.newRegistry(), profiles, time, WebConfig.OPEN, List.of());
         running = agent;
-        deployment = time.await(vertx.deployVerticle(agent));
+        deployment = time.await(vertx.deployVerticle(agent, AgentRuntime.standalone()));
     }
 
     /** Kills a member of {@code kv} once it has responded. For one that never has, the agent would wait 10 s. */

@@ -30,4 +30,9 @@ public interface LocalMonitor {
 
     /** Stores the verdicts from which to continue after a restart. */
     void persist(ClusterMemory memory);
+
+    /** Whether the host may still add the clusters that it had before a restart. */
+    default boolean awaitsClusters() {
+        return false;
+    }
 }

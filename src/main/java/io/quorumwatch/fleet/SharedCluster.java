@@ -174,6 +174,9 @@ final class SharedCluster {
             SharedIncident open = hasOpenIncident() ? incident.current() : null;
             return new ClusterEntry(spec, null, null, deliveries.receipts(open != null), open);
         }
+        if (isAwaited()) {
+            return ClusterEntry.EMPTY;
+        }
         List<String> notifiers = notifiers();
         int rank = notifiers.indexOf(self);
         deliveries.rankBehind(notifiers.subList(0, rank), activePeers());
@@ -301,6 +304,11 @@ final class SharedCluster {
 
     private AgentStatus status(String agent) {
         return Objects.requireNonNull(agents.get(agent));
+    }
+
+    /** Whether it has a restored incident, and no agent's host has added it again yet. */
+    private boolean isAwaited() {
+        return isRemoved() && !notifies && hasOpenIncident() && monitor.awaitsClusters();
     }
 
     boolean isRemoved() {

@@ -40,6 +40,11 @@ public interface AgentHealth {
         return 0;
     }
 
+    /** Whether the host may still add the clusters that it had before a restart. */
+    default boolean awaitsClusters() {
+        return false;
+    }
+
     /** Whether members are being scraped and evaluated, whatever the results. */
     boolean isMonitoring();
 

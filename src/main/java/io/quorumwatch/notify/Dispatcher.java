@@ -253,6 +253,9 @@ final class Dispatcher {
         }
         boolean own = cluster.equals(ClusterConfig.AGENT);
         boolean removed = !own && !plans.containsKey(cluster);
+        if (removed && health.awaitsClusters()) {
+            return false;
+        }
         if (own ? watching.compareTo(AGENT_REEVALUATION) < 0 : !removed && !hasRecovered(cluster)) {
             return false;
         }

@@ -10,6 +10,7 @@ import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.watcher.Watchers;
 import io.vertx.core.Future;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -157,6 +158,8 @@ final class ActiveConfig {
         Set<String> removed = new HashSet<>(monitored.keySet());
         next.clusters().forEach(cluster -> removed.remove(cluster.name()));
         changed.addAll(removed);
+        List<ClusterMemory> stored = outputs.awaited().release(ClusterChanges.names(next));
+        stored.forEach(memory -> queuedSeeds.put(memory.watched(), memory));
         if (queuedSeeds.isEmpty()) {
             return outputs.present(changed).compose(restored -> watch(next, restored));
         }
@@ -166,7 +169,9 @@ final class ActiveConfig {
                 .filter(cluster -> !seeds.containsKey(cluster.name()))
                 .toList());
         return outputs.present(changed).compose(restored -> {
-            Remembered seeded = new Remembered(restored.until(), seeds.values(), List.of(), Untold.NOTHING);
+            Instant until =
+                    stored.isEmpty() ? restored.until() : outputs.remembered().until();
+            Remembered seeded = new Remembered(until, seeds.values(), List.of(), Untold.NOTHING);
             return watch(others, restored)
                     .transform(stopped -> outputs.seed(seeded))
                     .compose(done -> watch(next, seeded));

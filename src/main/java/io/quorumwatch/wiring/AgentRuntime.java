@@ -42,8 +42,10 @@ import io.quorumwatch.web.RouteSet;
 import io.quorumwatch.web.WebFace;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -70,6 +72,8 @@ public final class AgentRuntime {
 
     /** How long {@code /health} returns {@code shutting_down} before the port closes, so that load balancers notice. */
     private static final Duration GRACE = Duration.ofSeconds(1);
+
+    private static final String STANDALONE = "standalone";
 
     private static final Logger logger = LoggerFactory.getLogger("io.quorumwatch.Agent");
 
@@ -198,6 +202,11 @@ public final class AgentRuntime {
         return this;
     }
 
+    /** Returns the options with which to deploy an agent that has no host, so that it awaits no {@linkplain #addCluster added} cluster. */
+    public static DeploymentOptions standalone() {
+        return new DeploymentOptions().setConfig(JsonObject.of(STANDALONE, true));
+    }
+
     /** Call on the context of the verticle that owns the parts. */
     public Future<Void> start(Context owner) {
         if (stopping || (context != null && !started.failed())) {
@@ -206,7 +215,11 @@ public final class AgentRuntime {
         }
         context = owner;
         BusCodec.registerAll(vertx().eventBus());
-        registered.onChange(this::watchersChanged);
+        registered.onChange(this::requestReplan);
+        JsonObject deployment = owner.config();
+        if (deployment == null || !deployment.containsKey(STANDALONE)) {
+            outputs.awaited().begin();
+        }
         started = claim.acquire(vertx())
                 .compose(claimed -> parts.start(atStart.http().enabled() ? face : http.hosted()))
                 .compose(done -> parts.startTogether(http.healthPort()))
@@ -215,7 +228,7 @@ public final class AgentRuntime {
                 .compose(done -> parts.start(backupTracker))
                 .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
                 .compose(done -> parts.startInOrder(outputs.verticles()))
-                .compose(done -> outputs.resume())
+                .compose(done -> outputs.resume(active.requested()))
                 .compose(done -> parts.start(discovery))
                 .compose(done -> discovery.watch(active.requested()))
                 .compose(active::expect)
@@ -235,12 +248,25 @@ public final class AgentRuntime {
                 .compose(done -> parts.startTogether(http.guard()))
                 .compose(done -> ifServing(face::prepare))
                 .onSuccess(done -> parts.detachFrom(owner))
+                .onSuccess(done -> scheduleEndOfWait())
                 .onSuccess(done -> logger.atInfo()
                         .addKeyValue("listen", listen())
                         .addKeyValue("clusters", active.clusters())
                         .log("agent_started"))
                 .recover(this::notStarted);
         return started;
+    }
+
+    private void scheduleEndOfWait() {
+        if (outputs.awaited().isWaiting()) {
+            new Alarm(Timers.of(vertx()), clock, this::endWait).setIn(AwaitedClusters.TIMEOUT);
+        }
+    }
+
+    /** Closes the restored incidents of the clusters that nobody has added. */
+    private void endWait() {
+        outputs.awaited().end();
+        requestReplan();
     }
 
     /** Vert.x undeploys all children of a verticle that fails to start at once, so a stop in progress must finish first. */
@@ -267,7 +293,7 @@ public final class AgentRuntime {
     }
 
     /** Changes that come together are applied as one. */
-    private void watchersChanged() {
+    private void requestReplan() {
         if (!stopping && !replanQueued.getAndSet(true)) {
             context().runOnContext(now -> started.onComplete(begun -> replan(), notStarted -> {}));
         }

@@ -213,6 +213,11 @@ final class FleetAssembly {
         }
 
         @Override
+        public boolean awaitsClusters() {
+            return outputs.awaited().isWaiting();
+        }
+
+        @Override
         public Instant reportedAt() {
             return observer.localHealth().report().generatedAt();
         }

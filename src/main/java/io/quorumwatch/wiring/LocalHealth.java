@@ -18,6 +18,7 @@ record LocalHealth(
         HealthSnapshot health,
         ClusterSnapshots clusters,
         IncidentTracker incidents,
+        AwaitedClusters awaited,
         SelfReport report,
         ErrorBarrier barrier,
         AgentClock clock)
@@ -57,6 +58,11 @@ record LocalHealth(
     @Override
     public int staleClusters() {
         return incidents.withheldPages();
+    }
+
+    @Override
+    public boolean awaitsClusters() {
+        return awaited.isWaiting();
     }
 
     @Override

@@ -63,6 +63,7 @@ final class Outputs {
     private final MaintenanceManager maintenance;
     private final boolean inFleet;
     private final LocalIncidents localIncidents = new LocalIncidents();
+    private final AwaitedClusters awaited = new AwaitedClusters();
 
     Outputs(
             AgentConfig config,
@@ -97,7 +98,7 @@ final class Outputs {
         notifier = new Notifier(
                 config,
                 stateDirectory,
-                new LocalHealth(snapshot, clusterSnapshots, incidents, selfReport, barrier, clock),
+                new LocalHealth(snapshot, clusterSnapshots, incidents, awaited, selfReport, barrier, clock),
                 selfReport,
                 clock);
         notifier.useActivity(board.activity());
@@ -136,11 +137,14 @@ final class Outputs {
     }
 
     /** Restores deliveries and incidents from the journal. */
-    Future<Void> resume() {
+    Future<Void> resume(AgentConfig config) {
         if (journal.isKept()) {
             selfReport.journalOpened();
         }
-        return notifier.resume(journal.remembered()).compose(resumed -> seed(journal.remembered()));
+        // A fleet keeps the incidents of awaited clusters itself.
+        Remembered restored =
+                inFleet ? journal.remembered() : awaited.holdBack(journal.remembered(), plans.of(config.clusters()));
+        return notifier.resume(journal.remembered()).compose(resumed -> seed(restored));
     }
 
     /** Makes the clusters that are watched next continue from this state. */
@@ -180,6 +184,10 @@ final class Outputs {
     private static List<String> names(AgentConfig config) {
         return Stream.concat(config.clusters().stream().map(ClusterConfig::name), Stream.of(ClusterConfig.AGENT))
                 .toList();
+    }
+
+    AwaitedClusters awaited() {
+        return awaited;
     }
 
     ErrorBarrier barrier() {

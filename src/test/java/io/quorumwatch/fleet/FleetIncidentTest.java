@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class FleetIncidentTest {
@@ -73,6 +74,32 @@ class FleetIncidentTest {
         fleet.nodes.values().forEach(node -> node.coordinator.apply(SimulatedFleet.config("")));
         fleet.run(90);
         assertThat(fleet.received).extracting(Incident::resolution).containsExactly(null, Resolution.REMOVED);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestoredIncidentWaitsForTheHostsToAddItsCluster(boolean added) {
+        SimulatedFleet fleet = new SimulatedFleet(2);
+        fleet.faults.add(SLOW_DISK);
+        fleet.run(65);
+        String id = fleet.ranked(0).openId();
+        List<Node> stopped = List.copyOf(fleet.nodes.values());
+        stopped.forEach(fleet::kill);
+        for (Node old : stopped) {
+            Node restarted = fleet.new Node(old.name, old.journal(), SimulatedFleet.config(""));
+            restarted.awaitsClusters = true;
+            fleet.nodes.put(old.name, restarted);
+        }
+        fleet.run(110);
+        assertThat(fleet.received).hasSize(1);
+
+        for (Node node : fleet.nodes.values()) {
+            node.awaitsClusters = false;
+            node.coordinator.apply(added ? SimulatedFleet.config("", SimulatedFleet.KV) : SimulatedFleet.config(""));
+        }
+        fleet.run(90);
+        assertThat(fleet.received).extracting(Incident::id).containsOnly(id);
+        assertThat(fleet.received.stream().anyMatch(Incident::resolved)).isEqualTo(!added);
     }
 
     @Test

@@ -103,6 +103,7 @@ final class SimulatedFleet {
         boolean reachesReceiver = true;
         boolean checkpointed;
         boolean marksRecovery;
+        boolean awaitsClusters;
         int observations;
         private boolean frozen;
         private @Nullable Observation stalled;
@@ -114,6 +115,10 @@ final class SimulatedFleet {
         private List<Verdict> persisted = List.of();
 
         Node(String name, List<ClusterMemory> journal) {
+            this(name, journal, config("", KV));
+        }
+
+        Node(String name, List<ClusterMemory> journal, SharedConfig configured) {
             this.name = name;
             transport = network.join(name);
             coordinator = new FleetCoordinator(transport, replicas, "test", this, checkpoints, this);
@@ -125,7 +130,7 @@ final class SimulatedFleet {
                                     ? new ClusterMemory(KV, Set.of(), wall(), null, List.of())
                                     : journal.get(0),
                             wall()));
-            coordinator.resume(config("", KV), journal);
+            coordinator.resume(configured, journal);
             coordinator.listen();
         }
 
@@ -150,6 +155,11 @@ final class SimulatedFleet {
         @Override
         public Instant reportedAt() {
             return stalled == null ? wall() : stalled.health().generatedAt();
+        }
+
+        @Override
+        public boolean awaitsClusters() {
+            return awaitsClusters;
         }
 
         void thaw() {

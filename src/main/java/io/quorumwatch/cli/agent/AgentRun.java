@@ -18,6 +18,7 @@ import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.metrics.EagerMetricsFactory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.wiring.AgentRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -110,7 +111,7 @@ public final class AgentRun {
      */
     private void start(Agent starting, AgentConfig config) throws InterruptedException {
         Instant begun = Instant.now();
-        Future<String> begins = vertx.deployVerticle(starting);
+        Future<String> begins = vertx.deployVerticle(starting, AgentRuntime.standalone());
         agent = starting;
         try {
             String unused =
