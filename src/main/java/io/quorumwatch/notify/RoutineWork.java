@@ -69,6 +69,7 @@ final class RoutineWork {
                 || (hidesAbsences() && RecentAbsences.unresponsive(incident).size() > 1);
         if (hidesAbsences()) {
             affected.addAll(notable.unresponsive());
+            affected.addAll(RecentAbsences.unresponsive(incident));
         }
         Impact impact = content.impact();
         Map<String, String> failing = impact == null ? Map.of() : impact.members();

@@ -39,7 +39,7 @@ class LongerWaitsRecordingsTest {
 
     private static final Profiles PROFILES = Profiles.load();
     private static final String SAMPLE =
-            "(etcd/(kill-majority|patching|corrupt-alarm)|vault/(rolling-restart|isolate-leader)|patroni/(kill-leader|two-primaries)|zipnet/esc-then-stall)$";
+            "(etcd/(kill-majority|patching|corrupt-alarm)|vault/(rolling-restart|isolate-leader)|patroni/(kill-leader|nofailover|two-primaries)|zipnet/esc-then-stall)$";
 
     static Stream<String> recordings() {
         return RecordingIndex.entries().stream()
