@@ -187,11 +187,15 @@ public final class AlertText {
         return annotations;
     }
 
-    /** A symptom can come and go during a fault that has never ended. The oldest condition stands for the fault. */
+    /** A symptom can come and go during a fault that has never ended. The condition that is its cause stands for it, or else the oldest. */
     private static boolean keepsReturning(Incident content) {
+        String cause = content.firstCause().cause();
         return content.conditions().stream()
                 .filter(IncidentCondition::firing)
-                .min(Comparator.comparing(IncidentCondition::since).thenComparing(each -> !each.flapping()))
+                .min(Comparator.comparing(
+                                (IncidentCondition each) -> !each.condition().equals(cause))
+                        .thenComparing(IncidentCondition::since)
+                        .thenComparing(each -> !each.flapping()))
                 .filter(IncidentCondition::flapping)
                 .isPresent();
     }

@@ -242,6 +242,19 @@ class AlertChangesTest {
     }
 
     @Test
+    void aFaultThatFollowsAFlappingOneIsNotCalledItsReturn() {
+        world.diagnose(
+                "kv",
+                Trouble.cause("apply-stalled", "Check the disk."),
+                new IncidentCondition(
+                        "member-down", "m2", Severity.WARNING, Trouble.START.minusSeconds(60), true, null, true),
+                new IncidentCondition("apply-stalled", "m2", Severity.PAGE, Trouble.START, true, null));
+        world.advance(5);
+
+        assertThat(world.slack.last().json().encode()).doesNotContain("keeps returning");
+    }
+
+    @Test
     void aRenamedClusterKeepsItsAlertsAcrossARestart() {
         fire(OUTAGE);
         world.settle();
