@@ -252,7 +252,8 @@ causes:
     before: member-stopped
     remedy:
       - brief: >-
-          Back up {member}, which may hold the only copy. Keep the others stopped and keep their data: the reset may have dropped writes.
+          Back up {member}, and remove any --force-new-cluster flag. Keep the others stopped and keep their data: the reset may have dropped
+          writes.
         step: >-
           Keep the data directory of {member}, which may be the only copy, and take --force-new-cluster out of its settings. Then add the
           other members again as `quorumwatch recover {cluster} --lost MEMBERS` prints. Do not start them on their old data, but keep it:

@@ -188,7 +188,7 @@ rules:
     brief: Unseal {member} with `vault operator unseal` on {host}. With auto-unseal, check that it reaches the key service.
     remedy: >-
       Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to {member}. With auto-unseal, check that {host} can reach the key
-      service.
+      service. If unsealing hangs, check that its data volume is mounted.
     action: {run: unseal}
     explains: &absent [quorum-lost, quorum-margin, partition, bond-missing, bond-flapping, leader-absent, member-not-serving, autopilot-unhealthy]
   node-removed:
