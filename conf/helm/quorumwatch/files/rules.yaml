@@ -485,7 +485,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the member leads a new cluster without the data{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: It is the only voter of its cluster and accepts writes, while another running member last reported over twice its revision. This text quotes default thresholds; the cluster's may differ. Stop the member on its host and keep the data of every member, or, if you restored it on purpose, stop the old members. Clients may have written to the member. If its original data directory is only unmounted, put that back. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every member that has lost its data. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: 'For etcd: It is the only voter of its cluster and accepts writes, while another running member last reported over twice its revision. Stop the member on its host and keep the data of every member, or, if you restored it on purpose, stop the old members. Clients may have written to the member. If its original data directory is only unmounted, put that back. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every member that has lost its data. For zookeeper: The leader''s zxid has fallen, and a running server that last reported a higher one has not joined. Stop the server and its followers, and keep the data of every server. If you restored it on purpose, stop the old servers instead. Clients may have written to the server. If the original data directories are only unmounted, put them back, and then start all servers. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every server that has lost its data. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchEndpointInconsistent
         expr: quorumwatch:condition_firing:alerting{condition="endpoint-inconsistent"}
         labels:
@@ -828,7 +828,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node is sealed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A sealed node does not vote or serve requests. This text quotes default thresholds; the cluster's may differ. Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to the node. With auto-unseal, check that the node's host can reach the key service. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A sealed node does not vote or serve requests. This text quotes default thresholds; the cluster's may differ. Run `vault status` and `vault operator unseal` with `VAULT_ADDR` set to the node. With auto-unseal, check that the node's host can reach the key service. If unsealing hangs, check that its data volume is mounted. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeUninitialized
         expr: quorumwatch:condition_firing:alerting{condition="node-uninitialized"}
         labels:
@@ -1319,6 +1319,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the agent was paused or its clock jumped{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The agent was paused, or its clock jumped, by 2 seconds or more. New pages are delayed until it has fresh data. Check the agent's host for CPU throttling, swapping, a suspended virtual machine or a clock step. See /health/agent for details.
+      - alert: QuorumwatchZxidRegressed
+        expr: quorumwatch:condition_firing:alerting{condition="zxid-regressed"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the server leads without data that the ensemble had{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'The leader''s zxid has fallen below the last one of a server that has not served since. This text quotes default thresholds; the cluster''s may differ. Unless this was intended, copy the data of every server, and start none: the new leader can overwrite a server that joins. Clients may have written to the server. If the original data directories are only unmounted, put them back, and then start all servers. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every server that has lost its data. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchAgentAbsent
         expr: absent(quorumwatch_info)
         for: 2m

@@ -103,7 +103,8 @@ class DeclaredRestartsTest {
                         "patroni leader-multiple.first",
                         "patroni split-brain-risk.note",
                         "vault node-removed",
-                        "vault node-removed.first");
+                        "vault node-removed.first",
+                        "zookeeper empty-leader");
     }
 
     private List<String> steps(String runbook) throws IOException {

@@ -28,6 +28,17 @@ class ObservedEvidenceTest {
     }
 
     @Test
+    void anEmptyQuorumOfZooKeeperWarnsAndPagesOnceTheOldServerRuns() {
+        Replayed replayed = Replayed.of("recordings/zookeeper/empty-quorum");
+
+        assertThat(leading(replayed.incidentAt(33)).firstStep().text()).contains("start none");
+        assertThat(replayed.healthBetween(56, 85)).containsOnly(HealthStatus.NOT_READY);
+        assertThat(replayed.incidentAt(56).severity().pages()).isTrue();
+        assertThat(leading(replayed.incidentAt(85)).firstStep().text())
+                .startsWith("Stop zookeeper-2 and its followers");
+    }
+
+    @Test
     void aCertificateFromBeforeARestartRaisesNoPage() {
         Replayed replayed = Replayed.of("recordings/etcd/certificate-replaced");
 

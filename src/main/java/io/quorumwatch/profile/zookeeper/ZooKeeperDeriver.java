@@ -2,12 +2,16 @@ package io.quorumwatch.profile.zookeeper;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.Look;
+import java.time.Instant;
+import java.util.List;
 import java.util.Set;
 
 /** Splits a zxid into the term and the commit index, and tells a single server from one that has left its ensemble. */
@@ -16,11 +20,15 @@ public final class ZooKeeperDeriver implements Deriver {
     private static final String ZXID = "state#/server_stats/last_processed_zxid";
     private static final Set<String> ENSEMBLE_STATES = Set.of("leader", "follower", "observer");
 
+    private final EmptyQuorum emptyQuorum = new EmptyQuorum();
+
     /** Once true, it stays so: a standalone server then accepts writes that the ensemble never sees. */
     private boolean isEnsemble;
 
     public ZooKeeperDeriver(ClusterConfig cluster) {
         isEnsemble = cluster.members().size() > 1 || cluster.parameters().number("committee-size", 0) > 1;
+        emptyQuorum.setMembers(
+                cluster.members().stream().map(MemberConfig::name).toList());
     }
 
     @Override
@@ -41,11 +49,31 @@ public final class ZooKeeperDeriver implements Deriver {
             signals.set(Signal.LEADS, 1);
             signals.set(Signal.HEARS_LEADER, 1);
         }
+        String name = look.member().name();
+        boolean leads = state.equals("leader");
+        if (ENSEMBLE_STATES.contains(state)) {
+            page.samples(ZXID).forEach(zxid -> emptyQuorum.serves(name, (long) zxid.value(), leads));
+        } else {
+            emptyQuorum.doesNotServe(name, true);
+        }
+        signals.set("lacks-data", leads && emptyQuorum.lacksData() ? 1 : 0);
+        signals.set("excludes-data", leads && emptyQuorum.excludesRunningServer() ? 1 : 0);
         return new Derivation(Scope.ALL, signals.build(), null, null);
+    }
+
+    @Override
+    public void scrapeFailed(Look scrape) {
+        emptyQuorum.doesNotServe(scrape.member().name(), false);
+    }
+
+    @Override
+    public void resume(Instant until, List<Verdict> active) {
+        emptyQuorum.resume(active);
     }
 
     @Override
     public void keepOnly(Set<String> members) {
         isEnsemble |= members.size() > 1;
+        emptyQuorum.setMembers(members);
     }
 }

@@ -2,6 +2,9 @@ restarts: none
 
 headlines:
   connections-rejected: "{subjects} {is} rejecting client connections"
+  empty-leader: "{subjects} {has} started a new {term:cluster} without the data"
+  empty-leader.stopped: "{subjects} led a new {term:cluster} without the data, and no longer responds"
+  history-lost: "{subjects} {is} leading without data that the {term:cluster} had"
 
 causes:
   split-brain:
@@ -30,6 +33,35 @@ causes:
             https://zookeeper.apache.org/doc/current/zookeeperSnapshotAndRestore.html
         action: {stop: member}
         then: {repair: configuration}
+  empty-leader:
+    summary: Servers without the data have elected a leader, while another running server has the data.
+    when: [empty-leader]
+    explains: [zxid-regressed, member-down, member-booting, connectivity, leadership, progress]
+    data-at-risk: true
+    before: watcher-cut-off
+    # Fencing must not wait for restart advice, so it declares no restart.
+    remedy:
+      brief: &stop-empty >-
+        Stop {member} and its followers, and keep the data of every server. If you restored it on purpose, stop the old servers instead.
+      step:
+        - *stop-empty
+        - &recover >-
+          Clients may have written to {member}. If the original data directories are only unmounted, put them back, and then start all
+          servers. Otherwise follow
+          `quorumwatch recover {cluster} --lost MEMBERS`, with every server that has lost its data.
+      action: {stop: member}
+      then: {run: backup, of: all}
+  history-lost:
+    summary: The ensemble came back without transactions that it had committed.
+    when: [zxid-regressed]
+    explains: [member-down, member-booting, connectivity, leadership, progress]
+    data-at-risk: true
+    before: wrong-group
+    remedy:
+      brief: &copy-first >-
+        Unless this was intended, copy the data of every server, and start none: the new leader can overwrite a server that joins.
+      step: [*copy-first, *recover]
+      action: {run: backup, of: all}
   file-descriptors-exhausted: {explains: [connections-rejected, file-descriptors-low]}
   disk-stalled: {when: [fsync-stalled]}
   digest-mismatch:
@@ -45,6 +77,10 @@ causes:
       then: {inspect: data, of: voters}
 
 remedies:
+  empty-leader.stopped:
+    brief: Copy the data of {member}, and do not start it as it is. The full procedure says how to continue.
+    step: ["Copy the data of {member}, and do not start it as it is.", *recover]
+    action: {run: backup}
   split-brain.stopped:
     - <<: *rejoin
       brief: Copy the data of {member}, and do not start it as it is. The full procedure then rejoins it, and loses the writes that only it has.

@@ -60,6 +60,9 @@ signals:
     - {request: state, field: /server_stats/server_state, equals: [leader, follower, observer], missing: 0}
   alone: [{request: state, field: /server_stats/server_state, equals: standalone, missing: 0}]
   zxid: [{request: state, field: /server_stats/last_processed_zxid}]
+  # It leads without data that another server had; and that other server runs.
+  lacks-data: [{metrics: [last_processed_zxid], how: derived}]
+  excludes-data: [{metrics: [last_processed_zxid], how: derived}]
   # Not the whole zxid: a new leader reports its own epoch at once, but its followers do so only after the first write.
   commit-index: [{request: state, field: /zab_counter}, {metrics: [last_processed_zxid], how: derived}]
   term:
@@ -118,6 +121,24 @@ rules:
     for: {page: 2s, clear-after: 5s}
     summary: "{member} runs standalone"
     description: It accepts writes that the ensemble never sees.
+  empty-leader:
+    concern: member
+    value: excludes-data
+    above: 0
+    availability: not_ready
+    # Longer than the last server of a rebuilt ensemble needs to join.
+    for: {page: 10s, clear-after: 5s}
+    blind-spot: none
+    summary: "{member} leads a new ensemble without the data"
+    description: The leader's zxid has fallen, and a running server that last reported a higher one has not joined.
+  zxid-regressed:
+    concern: member
+    value: lacks-data
+    above: 0
+    for: {warning: 3s, clear-after: 5s}
+    blind-spot: none
+    summary: "{member} leads without data that the ensemble had"
+    description: The leader's zxid has fallen below the last one of a server that has not served since.
   fsync-slow:
     value: {ratio: [{rate: fsync-milliseconds, window: 20s}, {rate: fsyncs, window: 20s}]}
     above: 500

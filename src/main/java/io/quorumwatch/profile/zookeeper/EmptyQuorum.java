@@ -1,0 +1,96 @@
+package io.quorumwatch.profile.zookeeper;
+
+import io.quorumwatch.bus.Verdict;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Finds a quorum of servers that have lost their data. A leader has every committed transaction, so its zxid is never below one that it or
+ * another server has reported before.
+ */
+final class EmptyQuorum {
+
+    private static final Set<String> CONDITIONS = Set.of("empty-leader", "zxid-regressed");
+
+    private enum State {
+        SERVES,
+        RUNS,
+        ABSENT
+    }
+
+    private static final class Server {
+        private State state = State.ABSENT;
+        private long lastZxid;
+        private long highestZxid;
+
+        /** It has not served since a leader with less data was elected. */
+        private boolean hasTheData;
+    }
+
+    private final Map<String, Server> servers = new HashMap<>();
+
+    /** Records the zxid of a server that leads or follows. */
+    void serves(String name, long zxid, boolean leads) {
+        Server server = server(name);
+        if (server.hasTheData && leads && zxid >= server.lastZxid) {
+            // The data is back, and what the others reported without it no longer counts.
+            servers.replaceAll((other, known) -> other.equals(name) ? known : new Server());
+        }
+        server.hasTheData = false;
+        server.state = State.SERVES;
+        server.lastZxid = zxid;
+        server.highestZxid = Math.max(server.highestZxid, zxid);
+        if (leads && zxid < server.highestZxid) {
+            findTheData(zxid);
+        }
+    }
+
+    private void findTheData(long leaderZxid) {
+        List<Server> ahead = servers.values().stream()
+                .filter(each -> each.lastZxid > leaderZxid)
+                .toList();
+        ahead.forEach(each -> each.hasTheData = each.state != State.SERVES);
+        if (ahead.isEmpty()) {
+            // All have joined the new ensemble.
+            servers.values().forEach(each -> each.highestZxid = each.lastZxid);
+        }
+    }
+
+    void doesNotServe(String name, boolean responds) {
+        server(name).state = responds ? State.RUNS : State.ABSENT;
+    }
+
+    /** Whether the leader lacks data that another server had. */
+    boolean lacksData() {
+        return servers.values().stream().anyMatch(each -> each.hasTheData);
+    }
+
+    /** Whether such a server runs, which it would not after a deliberate restore. */
+    boolean excludesRunningServer() {
+        return servers.values().stream().anyMatch(each -> each.hasTheData && each.state == State.RUNS);
+    }
+
+    /** Continues with what an earlier agent has found, because a server that does not serve reports no zxid. Any but the leader may have the data. */
+    void resume(List<Verdict> active) {
+        List<String> empty = active.stream()
+                .filter(verdict -> CONDITIONS.contains(verdict.condition()) && !verdict.recovering())
+                .flatMap(verdict -> Stream.ofNullable(verdict.subject()))
+                .toList();
+        if (!empty.isEmpty()) {
+            servers.forEach((name, server) -> server.hasTheData = !empty.contains(name));
+        }
+    }
+
+    void setMembers(Collection<String> names) {
+        servers.keySet().retainAll(names);
+        names.forEach(name -> servers.putIfAbsent(name, new Server()));
+    }
+
+    private Server server(String name) {
+        return servers.computeIfAbsent(name, added -> new Server());
+    }
+}

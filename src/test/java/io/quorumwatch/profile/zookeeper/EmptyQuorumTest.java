@@ -1,0 +1,71 @@
+package io.quorumwatch.profile.zookeeper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Three servers were in the second epoch, and have stopped. */
+class EmptyQuorumTest {
+
+    private static final long EPOCH = 1L << 32;
+
+    private final EmptyQuorum quorum = new EmptyQuorum();
+
+    @BeforeEach
+    void serveAndStop() {
+        for (String name : List.of("a", "b", "c")) {
+            quorum.serves(name, 2 * EPOCH + 100, name.equals("c"));
+            quorum.doesNotServe(name, false);
+        }
+    }
+
+    @Test
+    void anEmptyFollowerIsNoLoss() {
+        quorum.serves("b", 0, false);
+        quorum.serves("a", 3 * EPOCH, true);
+
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
+    void aRecoveryFromAStaleSurvivorIsNotReported() {
+        quorum.serves("c", 9 * EPOCH, true);
+        quorum.doesNotServe("c", false);
+        quorum.serves("a", 3 * EPOCH, true);
+
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
+    void theLossOutlastsElectionsAndEndsWhenTheOldServerLeads() {
+        electAnEmptyLeader();
+        quorum.serves("b", 5 * EPOCH, true);
+        assertThat(quorum.lacksData()).isTrue();
+        assertThat(quorum.excludesRunningServer()).isFalse();
+
+        quorum.doesNotServe("c", true);
+        assertThat(quorum.excludesRunningServer()).isTrue();
+
+        quorum.serves("c", 3 * EPOCH, true);
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
+    void aRebuiltEnsembleIsHealthyOnceAllHaveJoined() {
+        electAnEmptyLeader();
+        quorum.serves("c", EPOCH, false);
+        quorum.serves("a", EPOCH, true);
+        quorum.serves("c", EPOCH + 2, false);
+        quorum.doesNotServe("c", true);
+        quorum.serves("a", EPOCH + 1, true);
+
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
+    private void electAnEmptyLeader() {
+        quorum.serves("a", EPOCH, true);
+        quorum.serves("b", 0, false);
+    }
+}
