@@ -82,6 +82,12 @@ final class Lab implements Callable<Integer> {
     @Option(names = "--recovery", description = "Lose members for good, and paste the commands of the recovery plans")
     private boolean recovery;
 
+    @Option(
+            names = "--prometheus-rules",
+            paramLabel = "FILE",
+            description = "Compare the agent's pages with those of a Prometheus that has these alerting rules (etcd)")
+    private @Nullable Path rules;
+
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
@@ -133,7 +139,9 @@ final class Lab implements Callable<Integer> {
             // zipnet has no faults to score.
             drills |= name.equals("zipnet");
             system = name.equals("zipnet") ? new Zipnet(server()) : Systems.named(name, server());
-            if (membership) {
+            if (rules != null) {
+                return compare(system, rules);
+            } else if (membership) {
                 List<String> scenarios = kinds == null ? MembershipLab.SCENARIOS : kinds;
                 require(MembershipLab.SCENARIOS.containsAll(scenarios), "the scenarios are " + MembershipLab.SCENARIOS);
                 require(output != null && !Files.exists(output), "--membership needs a new directory in --to");
@@ -167,6 +175,10 @@ final class Lab implements Callable<Integer> {
                 plans = plans(system);
             } else {
                 require(replayed == null || stored == null, "--replay and --score exclude each other");
+                if (ComparisonFiles.areIn(directory)) {
+                    System.out.print(ComparisonFiles.report(directory, replayed != null));
+                    return 0;
+                }
                 require(
                         Files.isDirectory(directory)
                                 && !TrialFiles.find(directory).isEmpty(),
@@ -200,6 +212,29 @@ final class Lab implements Callable<Integer> {
             Files.writeString(directory.resolve("report.md"), text);
         }
         return report.meetsTargets() && failures.isEmpty() ? 0 : 1;
+    }
+
+    /** The comparison has no target, so it fails only if a trial does. */
+    private int compare(SystemUnderTest system, Path ruleFile) throws IOException {
+        List<String> chosen = kinds == null ? List.of() : kinds;
+        boolean otherMode = matrix || membership || agentFaults || drills || recovery;
+        require(name.equals("etcd"), "--prometheus-rules works only for etcd");
+        require(
+                !otherMode && count == null && pairs == null && replayed == null && stored == null,
+                "--prometheus-rules goes only with --seed, --kinds, --parallel, --server and --to");
+        require(chosen.stream().noneMatch(kind -> kind.contains("+")), "--prometheus-rules runs no pairs");
+        require(Files.isRegularFile(ruleFile), "--prometheus-rules: " + ruleFile + " is not a file");
+        require(parallel >= 1, "--parallel must be at least 1");
+        require(output != null && !Files.exists(output), "--prometheus-rules needs a new directory in --to");
+        List<Plan> plans = ComparisonTrial.plans(system, chosen, seed);
+        LivePrometheus.checkRules(ruleFile);
+
+        Files.copy(ruleFile, Files.createDirectories(output).resolve("rules.yaml"));
+        String heading = LivePrometheus.version() + "\n" + run(system, plans, output.toAbsolutePath());
+        String text = heading + ComparisonFiles.report(output, false) + String.join("", failures);
+        System.out.print(text);
+        Files.writeString(output.resolve("report.md"), text);
+        return failures.isEmpty() ? 0 : 1;
     }
 
     private List<Plan> plans(SystemUnderTest system) {
@@ -274,6 +309,11 @@ final class Lab implements Callable<Integer> {
     /** A trial that cannot be carried out is reported, and the run continues. */
     private void runTrial(Plan plan, SystemUnderTest system, LiveAgent agent, Vertx vertx, Path directory) {
         try {
+            if (rules != null) {
+                ComparisonTrial.run(plan, system, agent, vertx, rules, directory);
+                System.err.println(plan.name() + ": done");
+                return;
+            }
             Trial.run(plan, system, agent, vertx, directory);
             Score score = TrialFiles.score(directory, system, false);
             Files.writeString(directory.resolve("timeline.txt"), Report.timeline(score));

@@ -2,6 +2,7 @@ package io.quorumwatch.lab;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import io.quorumwatch.lab.score.ComparedTrial.Message;
 import io.quorumwatch.lab.score.Observed;
 import io.quorumwatch.lab.score.Observed.Advice;
 import io.quorumwatch.lab.score.Observed.IncidentChange;
@@ -30,7 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** One packaged agent with default settings and a webhook receiver. Clusters are added and removed by reloading its configuration. */
+/** One packaged agent with default settings and mock receivers. Clusters are added and removed by reloading its configuration. */
 final class LiveAgent implements AutoCloseable {
 
     private static final Duration POLL = Duration.ofSeconds(1);
@@ -63,6 +64,15 @@ final class LiveAgent implements AutoCloseable {
             exchange.sendResponseHeaders(204, -1);
             exchange.close();
             openLink(text);
+        });
+        webhook.createContext("/slack", exchange -> {
+            Buffer body = Buffer.buffer(exchange.getRequestBody().readAllBytes());
+            exchange.sendResponseHeaders(200, -1);
+            exchange.close();
+            Message message = new Message(Time.now(), body.toJsonObject().getString("text"));
+            watches.values().stream()
+                    .filter(watch -> message.header().contains(watch.cluster))
+                    .forEach(watch -> watch.slackMessages.add(message));
         });
         webhook.start();
     }
@@ -120,7 +130,9 @@ final class LiveAgent implements AutoCloseable {
     private String configuration() {
         return """
                 http: {write-token-file: %1$s, external-url: 'http://agent.test'}
-                notify: {webhooks: ['http://127.0.0.1:%2$d/', {url: 'http://127.0.0.1:%2$d/chat', template: mattermost}]}
+                notify:
+                  slack: [{url: 'http://127.0.0.1:%2$d/slack'}]
+                  webhooks: ['http://127.0.0.1:%2$d/', {url: 'http://127.0.0.1:%2$d/chat', template: mattermost}]
                 clusters:
                 %3$s""".formatted(
                         token,
@@ -163,6 +175,7 @@ final class LiveAgent implements AutoCloseable {
         private final List<IncidentChange> incidents = new ArrayList<>();
         private final List<Advice> advice = new ArrayList<>();
         private final List<Map<String, Object>> messages = new CopyOnWriteArrayList<>();
+        private final List<Message> slackMessages = new CopyOnWriteArrayList<>();
         private volatile @Nullable JsonObject latestMessage;
         private int lagging;
         private Undo polling = Undo.NOTHING;
@@ -204,6 +217,10 @@ final class LiveAgent implements AutoCloseable {
         /** The latest chat message as {@code text}, with the incident that it linked to when it arrived. */
         Optional<JsonObject> latestMessage() {
             return Optional.ofNullable(latestMessage);
+        }
+
+        List<Message> slackMessages() {
+            return List.copyOf(slackMessages);
         }
 
         synchronized boolean isServing() {

@@ -139,7 +139,7 @@ final class Trial {
                 List<Host> spared = followers.stream()
                         .filter(host -> !targeted.contains(host))
                         .toList();
-                List<Host> targets = targets(fault, leader, spared);
+                List<Host> targets = targets(fault, plan.size(), leader, spared);
                 repairs.add(fault.injector().inject(cluster, targets));
                 targeted.addAll(targets);
                 injected.add(new Injected(fault.kind(), names(targets)));
@@ -183,10 +183,10 @@ final class Trial {
                 sampler.samples());
     }
 
-    private List<Host> targets(Fault fault, Host leader, List<Host> followers) {
+    static List<Host> targets(Fault fault, int size, Host leader, List<Host> followers) {
         List<Host> leaderFirst = new ArrayList<>(followers);
         leaderFirst.add(0, leader);
-        int majority = plan.size() / 2 + 1;
+        int majority = size / 2 + 1;
         return List.copyOf(
                 switch (fault.target()) {
                     case FOLLOWER -> followers.subList(0, 1);

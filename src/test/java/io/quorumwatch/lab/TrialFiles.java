@@ -31,8 +31,13 @@ final class TrialFiles {
 
     /** The complete trials of a run, or the directory itself if it is one. */
     static List<Path> find(Path directory) throws IOException {
+        return find(directory, Truth.FILE);
+    }
+
+    /** The same for trials that another file marks as complete. */
+    static List<Path> find(Path directory, String marker) throws IOException {
         try (Stream<Path> files = Files.walk(directory, 2)) {
-            return files.filter(file -> file.endsWith(Truth.FILE))
+            return files.filter(file -> file.endsWith(marker))
                     .map(Path::getParent)
                     .sorted()
                     .toList();

@@ -80,6 +80,21 @@ public final class PrometheusServer implements AutoCloseable {
                 .encode());
     }
 
+    /** Starts it with one job, whose targets are given by their label {@code instance}. It evaluates the rules as often as it scrapes. */
+    public static PrometheusServer startOnInstances(
+            String job, Map<String, String> targets, Duration interval, Path rules) {
+        String seconds = interval.toSeconds() + "s";
+        List<JsonObject> groups = targets.entrySet().stream()
+                .map(each ->
+                        JsonObject.of("targets", List.of(each.getValue()), "labels", Map.of("instance", each.getKey())))
+                .toList();
+        return launch(new JsonObject()
+                .put("global", Map.of("scrape_interval", seconds, "evaluation_interval", seconds))
+                .put("rule_files", List.of(rules.toAbsolutePath().toString()))
+                .put("scrape_configs", List.of(JsonObject.of("job_name", job, "static_configs", groups)))
+                .encode());
+    }
+
     private static PrometheusServer launch(String text) {
         return new PrometheusServer(LocalServer.start(
                 "prometheus",
@@ -106,6 +121,16 @@ public final class PrometheusServer implements AutoCloseable {
                         target.path("health").asText(),
                         target.path("lastError").asText()))
                 .toList();
+    }
+
+    /** Its alerting rules, each with its pending and firing alerts. */
+    public List<JsonNode> alertingRules() {
+        List<JsonNode> rules = new ArrayList<>();
+        for (JsonNode group :
+                server.http().get("/api/v1/rules?type=alert").json().requiredAt("/data/groups")) {
+            group.path("rules").forEach(rules::add);
+        }
+        return rules;
     }
 
     /** The values of an instant query, each with its labels. */
