@@ -1,6 +1,5 @@
 package io.quorumwatch.cli;
 
-import io.quorumwatch.Agent;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.agent.AgentRun;
@@ -26,6 +25,7 @@ import io.quorumwatch.simulate.demo.DemoRoutes;
 import io.quorumwatch.simulate.demo.MemberLogFiles;
 import io.quorumwatch.simulate.demo.SimulatedMembers;
 import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.wiring.AgentRuntime;
 import io.vertx.core.Promise;
 import io.vertx.core.json.Json;
 import java.io.IOException;
@@ -106,7 +106,7 @@ final class DemoCommand implements Callable<Integer> {
         SystemClock clock = new SystemClock();
         CommitteeOptions options = CommitteeOptions.demo().withMembers(members);
         MemberLogFiles logs = logs(options);
-        SimulatedCommittee committee = new SimulatedCommittee(options, clock.wall(), logs);
+        SimulatedCommittee committee = DemoReset.runningCommittee(options, logs, clock.wall());
         SimulatedMembers served = new SimulatedMembers(run.vertx(), committee, clock);
         Void started = AgentRun.await(
                 served.start(),
@@ -115,12 +115,11 @@ final class DemoCommand implements Callable<Integer> {
         Profiles profiles = Profiles.load();
         AgentConfig config = listen.applyTo(config(options, served.ports(), logs, profiles));
         DemoMessages messages = messages(run, config.clusters().get(0), profiles, clock);
-        Promise<Agent> running = Promise.promise();
+        Promise<AgentRuntime> running = Promise.promise();
         DemoReset reset = new DemoReset(run.vertx(), served, options, logs, clock);
         DemoRoutes routes = new DemoRoutes(
-                served,
-                () -> running.future().compose(ready -> messages.without(() -> reset.run(config, ready::reload))));
-        Agent agent = run.start(config, profiles, List.of(routes::mount));
+                served, () -> running.future().compose(ready -> messages.without(() -> reset.run(config, ready))));
+        AgentRuntime agent = run.startRuntime(config, profiles, List.of(routes::mount));
         running.complete(agent);
         DemoConsole view = DemoConsole.of(
                 served,
@@ -153,7 +152,7 @@ final class DemoCommand implements Callable<Integer> {
         return messages;
     }
 
-    private static Supplier<List<String>> answers(Agent agent) {
+    private static Supplier<List<String>> answers(AgentRuntime agent) {
         return agent.listen().contains(":")
                 ? new DemoAnswers(AgentAddress.of(URI.create("http://" + agent.listen())), CommitteeOptions.INSTANCE)
                 : List::of;
@@ -202,7 +201,7 @@ final class DemoCommand implements Callable<Integer> {
         return ConfigLoader.parse(yaml.toString(), Path.of("demo.yaml"), vocabulary);
     }
 
-    private static List<String> header(Agent agent, SimulatedCommittee committee, MemberLogFiles logs) {
+    private static List<String> header(AgentRuntime agent, SimulatedCommittee committee, MemberLogFiles logs) {
         String watched = "Watching " + CommitteeOptions.INSTANCE + ", a simulated zipnet committee of "
                 + committee.members().size() + " with an aggregator and " + CommitteeOptions.CLIENTS + " clients.";
         if (!agent.listen().contains(":")) {

@@ -163,6 +163,13 @@ public final class ClusterRecords {
                         .collect(Collectors.toSet()));
     }
 
+    /** Forgets all that was observed. */
+    synchronized void clear() {
+        records.replaceAll((cluster, known) -> new ClusterRecord(known.addresses(), List.of(), null));
+        changedAt.clear();
+        revision++;
+    }
+
     /** Drops at least this share of the periods of all clusters, the oldest first. Returns false if there are none. */
     synchronized boolean dropOldest(double share) {
         long[] ends = records.values().stream()

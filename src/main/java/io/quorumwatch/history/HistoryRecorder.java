@@ -83,6 +83,12 @@ public final class HistoryRecorder extends VerticleBase {
         return bestEffort(this::finish);
     }
 
+    /** Forgets the records and charts. It waits for a sample in progress, so keep it off event loops. */
+    public synchronized void clear() {
+        sampler.clear();
+        history.charts().sample(Map.of(), clock.wall());
+    }
+
     private synchronized @Nullable Void sample() {
         Map<String, ClusterSample> taken = samples.apply(clock.wall());
         Instant now = clock.wall();

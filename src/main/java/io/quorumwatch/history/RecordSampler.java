@@ -78,6 +78,12 @@ public final class RecordSampler {
         }
     }
 
+    /** Forgets the records, and the observations that would continue them. */
+    void clear() {
+        observations.clear();
+        records.clear();
+    }
+
     private void forgetChangedStatuses(HealthReport report) {
         if (lastReport != null) {
             Aggregate.changedClusters(lastReport, report).forEach(statuses::remove);

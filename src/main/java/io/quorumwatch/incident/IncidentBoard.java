@@ -129,6 +129,12 @@ public final class IncidentBoard {
         picture = null;
     }
 
+    /** Forgets the resolved incidents. */
+    public synchronized void clearResolved() {
+        recent.clear();
+        picture = null;
+    }
+
     /** Restores resolved incidents from the journal, newest first. */
     synchronized void restore(List<Incident> resolved) {
         resolved.stream().limit(REMEMBERED).forEach(recent::addLast);

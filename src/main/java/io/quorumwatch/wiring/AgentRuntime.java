@@ -333,6 +333,13 @@ public final class AgentRuntime {
         return outputs.board().picture().open();
     }
 
+    /** Forgets resolved incidents, outages and log positions, for the demo's reset. Call on a worker, while no cluster is configured. */
+    public void clearHistory() {
+        outputs.board().clearResolved();
+        http.recorder().clear();
+        sources.clearLogCursors();
+    }
+
     /** Returns a member's serving state, or null if there is no such member. */
     @Nullable
     Map<String, Object> serving(String cluster, String member) {

@@ -120,6 +120,10 @@ final class Sources {
         return followers.sum();
     }
 
+    void clearLogCursors() {
+        followers.clearCursors();
+    }
+
     /** Returns the endpoint for a member's pushed log, or null if it has none. */
     @Nullable
     PushDoor door(String cluster, String member) {

@@ -2,7 +2,6 @@ package io.quorumwatch.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.Agent;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.cli.agent.ListenOption;
 import io.quorumwatch.config.AgentConfig;
@@ -16,6 +15,9 @@ import io.quorumwatch.simulate.demo.DemoReset;
 import io.quorumwatch.simulate.demo.MemberLogFiles;
 import io.quorumwatch.simulate.demo.SimulatedMembers;
 import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.wiring.AgentRuntime;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -46,8 +48,10 @@ class DemoResetVertxTest {
             Profiles profiles = Profiles.load();
             ListenOption anyPort = CommandLine.populateCommand(new ListenOption(), "--listen", "127.0.0.1:0");
             AgentConfig config = anyPort.applyTo(DemoCommand.config(options, members.ports(), logs, profiles));
-            Agent agent = new Agent(config, VertxMetrics.newRegistry(), profiles, time, WebConfig.OPEN, List.of());
-            time.await(time.vertx().deployVerticle(agent));
+            AgentRuntime agent = new AgentRuntime(
+                            config, VertxMetrics.newRegistry(), profiles, time, WebConfig.OPEN, List.of())
+                    .interceptBus();
+            time.await(time.vertx().deployVerticle(agent::start));
             DemoReset reset = new DemoReset(time.vertx(), members, options, logs, time);
             time.run(PROMISED);
 
@@ -66,7 +70,7 @@ class DemoResetVertxTest {
                         "an incident opens",
                         () -> assertThat(agent.openIncidents()).isNotEmpty());
 
-                var done = reset.run(config, agent::reload);
+                var done = reset.run(config, agent);
                 time.run(PROMISED);
                 assertThat(done.succeeded()).as("reset after %s", faults).isTrue();
                 time.run(PROMISED, () -> {
@@ -75,6 +79,9 @@ class DemoResetVertxTest {
                             .as("after %s", faults)
                             .isTrue();
                 });
+                assertThat(get(agent, "incidents").getJsonArray("incidents")).isEmpty();
+                assertThat(get(agent, "clusters/acme.mainnet/outages").getJsonArray("outages"))
+                        .isEmpty();
                 assertThat(agent.health().components()).allSatisfy((name, component) -> {
                     if (name.startsWith(CommitteeOptions.INSTANCE)) {
                         assertThat(component.status())
@@ -83,7 +90,12 @@ class DemoResetVertxTest {
                     }
                 });
             }
+            time.await(agent.stop());
         }
+    }
+
+    private JsonObject get(AgentRuntime agent, String path) {
+        return new JsonObject(time.get(URI.create("http://" + agent.listen() + "/api/v1/" + path)));
     }
 
     /** For each seed, every fault once, in three sequences. */

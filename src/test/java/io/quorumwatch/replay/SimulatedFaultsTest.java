@@ -61,14 +61,19 @@ class SimulatedFaultsTest {
 
     @ParameterizedTest
     @EnumSource(mode = Mode.EXCLUDE, names = "RESTART")
-    void theAgentReportsWhatTheButtonPromisesInTime(Fault fault) {
-        Matcher promise = Pattern.compile("A (page|warning) within (\\d+) s .*").matcher(fault.expectation());
+    void theAgentSoonReportsWhatTheDemoAnnounces(Fault fault) {
+        Matcher promise = Pattern.compile("A (page|warning) \\D*").matcher(fault.expectation());
         assertThat(promise.matches()).as(fault.expectation()).isTrue();
+        int seconds = switch (fault) {
+            case EXPIRE_TICKET, SLOW, NO_PARTICIPANTS -> 15;
+            case CUT, HALF_BOND -> 20;
+            default -> 30;
+        };
         SimulatedWatch watch = new SimulatedWatch(3, 1, true);
         watch.watchFor(UNTIL_RUNNING);
         watch.inject(fault);
         List<String> targets = watch.committee().activeFaults().get(0).members();
-        watch.watchFor(Duration.ofSeconds(Long.parseLong(promise.group(2))).minus(REFRESH));
+        watch.watchFor(Duration.ofSeconds(seconds).minus(REFRESH));
 
         Incident incident = watch.incidents().get(watch.incidents().size() - 1);
         assertThat(incident.severity().pages()).isEqualTo(promise.group(1).equals("page"));

@@ -19,6 +19,7 @@ import io.quorumwatch.metrics.EagerMetricsFactory;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.wiring.AgentRuntime;
+import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -32,7 +33,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,7 +65,7 @@ public final class AgentRun {
 
     private final Vertx vertx;
     private final PrometheusMeterRegistry registry;
-    private volatile @Nullable Agent agent;
+    private volatile Supplier<Future<Void>> stopAgent = Future::succeededFuture;
     private volatile boolean stopping;
     private final CountDownLatch stopped = new CountDownLatch(1);
 
@@ -101,18 +102,28 @@ public final class AgentRun {
     public Agent start(AgentConfig config, Profiles profiles, List<Routes> routes)
             throws InvalidConfigException, InterruptedException {
         Agent starting = new Agent(config, registry, profiles, new SystemClock(), Agents.loadWebConfig(config), routes);
-        start(starting, config);
+        deploy(starting, starting::shutDown, config);
         return starting;
+    }
+
+    /** Like {@link #start}, for the demo, whose reset needs more than the API of {@link Agent}. */
+    public AgentRuntime startRuntime(AgentConfig config, Profiles profiles, List<Routes> routes)
+            throws InvalidConfigException, InterruptedException {
+        AgentRuntime runtime =
+                new AgentRuntime(config, registry, profiles, new SystemClock(), Agents.loadWebConfig(config), routes);
+        deploy(runtime.interceptBus()::start, runtime::stop, config);
+        return runtime;
     }
 
     /**
      * Starts the agent, which was made with the same registry, and waits until it has begun to look at everything, however long that
      * takes. When the process is asked to end meanwhile, waits until all has stopped.
      */
-    private void start(Agent starting, AgentConfig config) throws InterruptedException {
+    private void deploy(Deployable starting, Supplier<Future<Void>> stop, AgentConfig config)
+            throws InterruptedException {
         Instant begun = Instant.now();
         Future<String> begins = vertx.deployVerticle(starting, AgentRuntime.standalone());
-        agent = starting;
+        stopAgent = stop;
         try {
             String unused =
                     await(begins, SLOW_START, () -> saySlow(begun, config), failure -> complaint(config, failure));
@@ -121,7 +132,7 @@ public final class AgentRun {
                 awaitStop();
                 return;
             }
-            agent = null;
+            stopAgent = Future::succeededFuture;
             throw failure;
         }
     }
@@ -178,8 +189,7 @@ public final class AgentRun {
     /** Stops everything, within its time. */
     public void stop(Runnable last) {
         stopping = true;
-        Agent running = agent;
-        Future<Void> quiet = running == null ? Future.succeededFuture() : running.shutDown();
+        Future<Void> quiet = stopAgent.get();
         try {
             quiet.transform(done -> undeployAll())
                     .transform(done -> vertx.close())

@@ -4,12 +4,12 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.simulate.CommitteeOptions;
 import io.quorumwatch.simulate.SimulatedCommittee;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.wiring.AgentRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Function;
 
 /**
  * Starts the demo again with a healthy committee. Repairing the faults is not enough for that, because the agent counts restarts and
@@ -35,21 +35,17 @@ public final class DemoReset {
         this.clock = clock;
     }
 
-    /**
-     * Resets the demo. Calls must not overlap.
-     *
-     * @param reload applies a configuration to the agent
-     */
-    public Future<Void> run(AgentConfig config, Function<AgentConfig, Future<Void>> reload) {
-        return reload.apply(config.withClusters(List.of()))
-                .compose(removed -> members.replace(runningCommittee()))
-                .compose(replaced -> vertx.executeBlocking(this::clearLogs))
-                .eventually(() -> reload.apply(config))
+    /** Resets the demo, and leaves no incident or outage in the agent's history. Calls must not overlap. */
+    public Future<Void> run(AgentConfig config, AgentRuntime agent) {
+        return agent.reload(config.withClusters(List.of()), null)
+                .compose(removed -> members.replace(runningCommittee(options, logs, clock.wall())))
+                .compose(replaced -> vertx.executeBlocking(() -> clearHistory(agent)))
+                .eventually(() -> agent.reload(config, null))
                 .mapEmpty();
     }
 
-    private SimulatedCommittee runningCommittee() {
-        Instant now = clock.wall();
+    /** Returns a committee that already serves, so that its first election is no outage. */
+    public static SimulatedCommittee runningCommittee(CommitteeOptions options, MemberLogFiles logs, Instant now) {
         SimulatedCommittee committee = new SimulatedCommittee(options, now.minus(WARM_UP), event -> {
             if (event.at().isAfter(now)) {
                 logs.accept(event);
@@ -59,9 +55,10 @@ public final class DemoReset {
         return committee;
     }
 
-    /** The agent would otherwise read the previous committee's last lines. */
-    private boolean clearLogs() throws Exception {
+    /** Also empties the logs, because the agent would otherwise read the previous committee's last lines. */
+    private boolean clearHistory(AgentRuntime agent) throws Exception {
         logs.clear();
+        agent.clearHistory();
         return true;
     }
 }

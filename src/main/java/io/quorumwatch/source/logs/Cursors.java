@@ -63,6 +63,11 @@ final class Cursors {
         }
     }
 
+    void clear() {
+        cursors.clear();
+        changed.set(true);
+    }
+
     /**
      * Forgets the others that have not been among them for {@link #KEPT_WITHOUT_LOG}. To be called from one context only.
      *

@@ -96,6 +96,11 @@ public final class LogFollowers extends VerticleBase {
                         .transform(closed -> disk.close());
     }
 
+    /** Forgets how far each log was read. May be called from any thread. */
+    public void clearCursors() {
+        cursors.clear();
+    }
+
     /** What has come of all logs so far. May be called from any thread. */
     public LogTally.Sum sum() {
         return tally.sum();
