@@ -43,7 +43,11 @@ class WebUiIT {
                 browser.awaitText(".headline.good h1", "etcd.prod is serving");
                 browser.awaitCount(".graph .link.good", 3);
                 browser.awaitCount(".answers .good", 4);
-                browser.awaitText(".passing", "Passing checks");
+                browser.awaitText(".passing", "Inactive conditions");
+                browser.awaitText(".overall", "Serving");
+                browser.awaitCount("[aria-label=Answers] + .members", 1);
+                browser.awaitOnDesktopScreen(".findings");
+                browser.checkLayout("etcd-healthy");
                 browser.awaitText("[data-label=Availability]", "%");
 
                 startsAndEndsMaintenance(browser, agent, etcd.member(victim).name());
@@ -144,6 +148,9 @@ class WebUiIT {
 
             browser.awaitCount(".answers .good", 3);
             browser.awaitText(".answers", "Are rounds finalizing?", "3 of 3 bonds", "2 registered");
+            browser.awaitText(".headline + .demo", "zipnet", "needs every server");
+            browser.awaitCount(".demo > .buttons button", 5);
+            browser.awaitOnPhoneScreen(".answers");
             browser.checkLayout("answers");
 
             browser.click(".demo [name=partition]");
@@ -157,9 +164,10 @@ class WebUiIT {
             // A request for the cluster can fall into the moment in which a reset has removed it.
             browser.expectError("404");
             clearsTheDemo(browser);
+            browser.click(".demo summary");
             for (Fault fault : Fault.values()) {
                 String button = ".demo [name=" + fault.word() + "]";
-                browser.awaitText(button, fault.label(), fault.expectation());
+                browser.awaitText(button, fault.label());
                 browser.click(button);
                 browser.awaitText(".demo [role=status]", fault.label(), fault.expectation());
                 if (fault != Fault.KILL_AGGREGATOR && fault != Fault.MUTE_AGGREGATOR) {
@@ -172,6 +180,9 @@ class WebUiIT {
             browser.checkLayout("demo-faults");
             clearsTheDemo(browser);
             browser.checkLayout("demo-cleared");
+            demo.consistently(
+                    "a reset is no gap in the logs",
+                    view -> assertThat(view.events("log_gap")).isEmpty());
         }
     }
 
@@ -181,5 +192,6 @@ class WebUiIT {
         browser.awaitText(".headline.good h1", "acme.mainnet is serving");
         browser.awaitCount(".answers .good", 3);
         browser.awaitCount(".demo .active", 0);
+        assertThat(browser.texts("main").get(0)).doesNotContain("left the agent's configuration");
     }
 }

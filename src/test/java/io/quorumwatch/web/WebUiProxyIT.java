@@ -78,7 +78,11 @@ class WebUiProxyIT {
     @Test
     void theDetailsAgreeWithTheHeadline() {
         proxy.edit("/api/v1/clusters", json -> {
-            ObjectNode cluster = ((ObjectNode) json.at("/clusters/0")).put("quorum_lost", true);
+            ObjectNode cluster = ((ObjectNode) json.put("status", "not_ready").at("/clusters/0"))
+                    .put("quorum_lost", true)
+                    .put("status", "not_ready")
+                    .put("looked", true)
+                    .put("starting", false);
             json.withArrayProperty("clusters")
                     .add(cluster.deepCopy().put("name", "other").putNull("incident"));
             if (cluster.get("incident") instanceof ObjectNode incident) {
@@ -93,6 +97,8 @@ class WebUiProxyIT {
         });
         browser.open(proxy.page(""));
         browser.awaitText(".clusters", "down for 2 h");
+        assertThat(browser.texts(".clusters .state")).containsExactly("✕ Down", "✕ Not ready");
+        browser.awaitText(".overall", "1 down");
         browser.awaitCount(".clusters .strip .bad[d$='h1']", 1);
 
         browser.click(".identity a[href$=acme]");
@@ -293,7 +299,7 @@ class WebUiProxyIT {
         browser.awaitText(".conditions", "Quorum lost");
         assertThat(browser.texts(".conditions").get(0)).containsSubsequence("Quorum lost", "Wrong URL", "gRPC slow");
         assertThat(browser.texts(".node .name")).containsExactly("127.0.0.1:35001", longName, "m1");
-        assertThat(browser.texts(".members [data-label=Serving]"))
+        assertThat(browser.texts(".members [data-label=Service]"))
                 .satisfiesExactly(
                         unknown -> assertThat(unknown).contains("Unknown"),
                         cutOff -> assertThat(cutOff).contains("Not serving", "Cut off since 2026-01-01"),

@@ -43,6 +43,8 @@ export async function request(path, method = 'GET', { token, body: json } = {}) 
 /** @type {Map<string, {expires: number, body: unknown}>} */
 const cache = new Map();
 
+export const clearCache = () => cache.clear();
+
 /** Requests data that changes slowly. @param {string} path @param {number} maxAgeMs @returns {Promise<any>} */
 export async function cached(path, maxAgeMs) {
   cache.forEach(({ expires }, key) => expires < Date.now() && cache.delete(key));

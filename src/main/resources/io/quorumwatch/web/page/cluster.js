@@ -1,5 +1,5 @@
 // @ts-check
-// The page of one cluster: its state and the next step first, then answers, history and details.
+// The page of one cluster: its state and the next step first, then answers and members, then history and charts.
 
 /** @import { BlindSpot, Charts, Cluster, ClusterBase, ClusterSummary, Common, Incident, Page, ServiceRecord } from './types.js' */
 import { html, nothing } from './lit-html.js';
@@ -9,6 +9,7 @@ import { cached, clusterPath, fetchHistory, fetchIncident, fetchLogin, nullOn, r
 import { possibleCauses } from './cause.js';
 import { chartGrid } from './charts.js';
 import { blindSpots, conditions } from './conditions.js';
+import { demoControls } from './demo.js';
 import { count, duration, names } from './format.js';
 import { clusterHeadline, headline, incidentHeadline } from './headline.js';
 import { historyCard } from './history.js';
@@ -18,7 +19,7 @@ import { memberTable } from './members.js';
 import { outageTable } from './outages.js';
 import { incidentUrl, runbookUrl } from './routes.js';
 import { topology } from './topology.js';
-import { clusterBadge, incidentBadge, isRecovering, messagePage, notice } from './widgets.js';
+import { incidentBadge, isRecovering, messagePage, notice } from './widgets.js';
 
 /** @param {ClusterBase} cluster */
 export const labelsOf = ({ labels = {} }) => Object.entries(labels).map(([name, value]) => `${name}=${value}`);
@@ -59,7 +60,7 @@ export async function loadDetails(summary) {
 }
 
 /** @param {Common} common @param {string} name @returns {Promise<Page>} */
-export async function clusterPage({ overview, maintenance }, name) {
+export async function clusterPage({ overview, maintenance, faults }, name) {
   const summary = overview.clusters.find((cluster) => cluster.name === name);
   if (!summary) {
     return messagePage('Cluster not found', `No cluster is named ${name}.`);
@@ -94,16 +95,16 @@ export async function clusterPage({ overview, maintenance }, name) {
     title: incident?.message.title ?? name,
     render: (now) => html`
       <div class="heading">
-        <b>${name}</b>${clusterBadge(summary)}<p>${facts.filter(Boolean).join(' · ')}</p>
+        <b>${name}</b><p>${facts.filter(Boolean).join(' · ')}</p>
         ${startButton(scopes, maintenance.writable)}
       </div>
-      ${headline(content, now, incident ? footer(incident, now) : nothing)} ${answerCard(cluster?.answers)}
-      ${historyCard(record, day, now)}
+      ${headline(content, now, incident ? footer(incident, now) : nothing)} ${demoControls(faults)}
       ${cluster
-        ? html`<div class="pair">${topology(cluster)} ${conditions(cluster, now)}</div>`
+        ? html`<div class="present">${answerCard(cluster.answers)} ${memberTable(cluster, now)} ${topology(cluster)}</div>
+            ${conditions(cluster, now)}`
         : notice('unknown', 'Details are unavailable: no agent that watches this cluster responds.')}
-      ${incident ? possibleCauses(incident, now) : nothing} ${record ? outageTable(record.outages, incidents, now) : nothing}
-      ${cluster ? memberTable(cluster, now) : nothing} ${chartGrid(charts, incident)}
+      ${incident ? possibleCauses(incident, now) : nothing} ${historyCard(record, day, now)}
+      ${record ? outageTable(record.outages, incidents, now) : nothing} ${chartGrid(charts, incident)}
       ${resolved.length ? incidentTable('Resolved incidents', resolved.slice(0, 10), now) : nothing}
       ${blindSpots(spots.filter((spot) => spot.watched === name))}
     `,

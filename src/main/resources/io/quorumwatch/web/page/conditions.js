@@ -1,5 +1,5 @@
 // @ts-check
-// The conditions of a cluster that are active or cannot be evaluated, and its passing checks.
+// The conditions of a cluster that are active, unknown or inactive, and the client checks that pass.
 
 /** @import { BlindSpot, Cluster, Finding, Verdict } from './types.js' */
 import { html, nothing } from './lit-html.js';
@@ -27,9 +27,9 @@ export function conditions(cluster, now) {
     );
   const active = [...groups('firing'), ...groups('pending')];
   const unknown = groups('unknown');
-  return html`<section class="card">
+  return html`<section class="card findings">
     <h2>Conditions</h2>
-    ${active.length ? nothing : html`<p>${cluster.status === 'ready' ? 'All available checks pass.' : 'No condition is firing.'}</p>`}
+    ${active.length ? nothing : html`<p>None is firing.</p>`}
     <ul class="conditions">
       ${active.map(
         (group) => html`<li>
@@ -40,8 +40,8 @@ export function conditions(cluster, now) {
     </ul>
     ${unknown.length
       ? html`<details>
-          <summary>Checks without a result (${unknown.length})</summary>
-          ${table(['Check', 'Reason'], unknown.map((group) => [findingText(group), unknownReason(group[0].reason, cluster.terms)]))}
+          <summary>Unknown conditions (${unknown.length})</summary>
+          ${table(['Condition', 'Reason'], unknown.map((group) => [findingText(group), unknownReason(group[0].reason, cluster.terms)]))}
         </details>`
       : nothing}
     ${passingChecks(cluster)}
@@ -60,7 +60,7 @@ function passingChecks({ passing_conditions: ruledOut = [], passing_client_check
     </ul>
     ${ruledOut.length
       ? html`<details class="passing">
-          <summary>Passing checks (${ruledOut.length})</summary>
+          <summary>Inactive conditions (${ruledOut.length})</summary>
           <p>None of these conditions is true:</p>
           <p>${ruledOut.map((key) => html`${badge('good', key)} `)}</p>
         </details>`

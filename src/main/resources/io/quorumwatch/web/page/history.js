@@ -2,10 +2,10 @@
 // The history of a cluster's service. It starts at the first observation, so that it is full from the first minutes.
 
 /** @import { Period, ServiceRecord, Strip } from './types.js' */
-import { html } from './lit-html.js';
+import { html, nothing } from './lit-html.js';
 import { availabilityTable } from './availability.js';
-import { moment } from './format.js';
-import { DAY_MS, currentRange, rangeButtons, strip, stripLegend, stripSummary } from './strip.js';
+import { moment, seconds } from './format.js';
+import { DAY_MS, currentRange, rangeButtons, strip, stripLegend } from './strip.js';
 
 const BARS = 90;
 
@@ -25,7 +25,8 @@ export function historyCard(record, status, now) {
     <div class="toolbar"><h2>History</h2>${rangeButtons()}${stripLegend(LEGEND)}</div>
     ${strip({ codes: codes(periods, from, stepMs), from, stepMs }, LEGEND, `Service since ${moment(from, now)}`)}
     <div class="axis"><small>${moment(from, now)}${from > earliest ? ', first observed' : ''}</small><small>Now</small></div>
-    ${availabilityTable(status)} <small>${stripSummary(status)}</small>
+    ${availabilityTable(status)}
+    ${status?.affected_seconds ? html`<small>In the last 24 hours, it was affected for ${seconds(status.affected_seconds)}.</small>` : nothing}
   </section>`;
 }
 

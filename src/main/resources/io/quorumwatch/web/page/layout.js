@@ -3,11 +3,10 @@
 
 /** @import { Common, Page, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { demoControls } from './demo.js';
 import { clock, duration, isLocalTime, label, names, toggleLocalTime, zoneName } from './format.js';
 import { maintenanceNotices } from './maintenance.js';
 import { currentRoute, redraw } from './routes.js';
-import { SYMBOLS, badge, clusterTone, isStarting, notice, statusTone } from './widgets.js';
+import { SYMBOLS, badge, clusterTone, isDown, isStarting, notice, statusText, statusTone } from './widgets.js';
 
 /** @typedef {{common: Common | null, page: Page | null, failure: string | null, receivedAt: number}} State */
 
@@ -47,7 +46,7 @@ export function layout(state) {
     </header>
     ${isStale(state) ? staleBanner(state, now) : nothing}
     <main tabindex="-1" class=${isStale(state) ? 'stale' : ''}>
-      ${common ? [agentNotices(common), maintenanceNotices(common.maintenance, now), demoControls(common.faults)] : nothing}
+      ${common ? [agentNotices(common), maintenanceNotices(common.maintenance, now)] : nothing}
       ${page ? page.render(now) : html`<p class="empty">${failure ? 'This page could not be loaded.' : 'Loading…'}</p>`}
     </main>
     <footer>
@@ -72,7 +71,11 @@ function overall(state) {
   }
   const { status, clusters } = state.common.overview;
   const starting = clusters.some(isStarting) && clusters.every((cluster) => isStarting(cluster) || clusterTone(cluster) === 'good');
-  return starting ? ['unknown', 'Starting'] : [statusTone(status), label(status)];
+  const down = clusters.filter(isDown).length;
+  if (down && status === 'not_ready') {
+    return ['bad', clusters.length > 1 ? `${down} down` : 'Down'];
+  }
+  return starting ? ['unknown', 'Starting'] : [statusTone(status), statusText(status)];
 }
 
 /** @param {Common | null} common */

@@ -36,9 +36,9 @@ export function memberTable(cluster, now) {
   const current = (member, value) => (member.up && typeof value === 'number' ? quantity(value) : null);
   /** @type {[string, (member: Member) => unknown][]} */
   const columns = [
-    ['Name', (member) => html`<b>${member.name}</b><small class="line">${member.address}</small>`],
+    ['Name', (member) => html`<b>${member.name}</b> <small class="address">${member.address}</small>`],
     ['State', (member) => stateCell(cluster, member, now)],
-    ['Serving', ({ serving }) => serving && servingCell(serving, now)],
+    ['Service', ({ serving }) => serving && servingCell(serving, now)],
     ['Role', (member) => (severalRoles ? member.role : null)],
     [terms.index, (member) => current(member, member.signals['commit-index'])],
     ['Lag', (member) => current(member, cluster.lag[member.name]?.entries)],
@@ -65,6 +65,9 @@ function stateCell(cluster, member, now) {
 
 /** @param {NonNullable<Member['serving']>} serving @param {number} now */
 function servingCell({ state, reason, since }, now) {
+  if (state === 'not-serving' && reason === 'down') {
+    return html`${badge('bad', 'Down')} ${since ? html`<small class="line">Since ${time(since, now)}</small>` : nothing}`;
+  }
   const status = state === 'serving' ? badge('good', 'Serving') : state === 'not-serving' ? badge('bad', 'Not serving') : badge('unknown', 'Unknown');
   return html`${status}
     ${reason ? html`<small class="line">${label(reason)}${since ? html` since ${time(since, now)}` : nothing}</small>` : nothing}`;

@@ -18,10 +18,10 @@ const MAX_LABELS = 12;
 
 /** Worst first. @type {{key: string, tone: Tone, text: string}[]} */
 const STATUSES = [
-  { key: 'not_ready', tone: 'bad', text: 'Not ready' },
+  { key: 'not_ready', tone: 'bad', text: 'Down or not ready' },
   { key: 'unknown', tone: 'unknown', text: 'Unknown' },
   { key: 'affected', tone: 'warning', text: 'Affected' },
-  { key: 'ready', tone: 'good', text: 'Ready' },
+  { key: 'ready', tone: 'good', text: 'Serving' },
 ];
 
 /** @param {ClusterSummary} cluster */

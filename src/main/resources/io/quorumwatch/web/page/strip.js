@@ -23,7 +23,7 @@ const SHAPES = {
   u: { kind: 'unobserved', height: 4 },
 };
 
-export const STATUS_LEGEND = { r: 'Ready', a: 'Affected', n: 'Not ready', p: 'Partly observed', u: 'Not observed' };
+export const STATUS_LEGEND = { r: 'Serving', a: 'Affected', n: 'Down or not ready', p: 'Partly unseen', u: 'Unseen' };
 
 const RANGES = [
   { key: '', days: 1, text: '24 hours' },
@@ -72,9 +72,9 @@ export function statusSeries(history) {
 
 /** @param {Strip | undefined} data */
 export function stripSummary(data) {
-  const parts = Object.entries({ 'not ready': data?.not_ready_seconds, affected: data?.affected_seconds, ready: data?.ready_seconds })
+  const parts = Object.entries({ 'down or not ready': data?.not_ready_seconds, affected: data?.affected_seconds, serving: data?.ready_seconds })
     .flatMap(([status, seconds]) => (seconds ? `${status} for ${duration(seconds * 1000)}` : []));
-  return `Status in the last 24 hours: ${parts.join(', ') || 'not observed'}`;
+  return `Status in the last 24 hours: ${parts.join(', ') || 'unseen'}`;
 }
 
 /** @param {Legend} legend */

@@ -14,8 +14,14 @@ export const badge = (tone, text) => html`<span class="badge ${tone}"><span aria
 /** @param {string} status @returns {Tone} */
 export const statusTone = (status) => (status === 'ready' ? 'good' : status === 'affected' ? 'warning' : 'bad');
 
+/** The UI uses the terms of the agent's messages. @param {string} status */
+export const statusText = (status) => (status === 'ready' ? 'Serving' : label(status));
+
 /** @param {string} status */
-export const statusBadge = (status) => badge(statusTone(status), label(status));
+export const statusBadge = (status) => badge(statusTone(status), statusText(status));
+
+/** Only a proven outage is called down. A cluster is also not ready if it cannot be seen, or its data may be wrong. @param {ClusterBase} cluster */
+export const isDown = ({ stale, status, incident }) => !stale && status === 'not_ready' && Boolean(incident?.down_since);
 
 /** A check without its first result is no fault. @param {ClusterBase} cluster */
 export const isStarting = ({ stale, looked, starting, incident }) => !stale && !incident && (!looked || starting);
@@ -24,8 +30,12 @@ export const isStarting = ({ stale, looked, starting, incident }) => !stale && !
 export const clusterTone = (cluster) => (cluster.stale || isStarting(cluster) ? 'unknown' : statusTone(cluster.status));
 
 /** @param {ClusterBase} cluster */
-export const clusterBadge = (cluster) =>
-  clusterTone(cluster) === 'unknown' ? badge('unknown', isStarting(cluster) ? 'Starting' : 'Unknown') : statusBadge(cluster.status);
+export function clusterBadge(cluster) {
+  if (clusterTone(cluster) === 'unknown') {
+    return badge('unknown', isStarting(cluster) ? 'Starting' : 'Unknown');
+  }
+  return isDown(cluster) ? badge('bad', 'Down') : statusBadge(cluster.status);
+}
 
 /** Higher is worse. @param {string | undefined} severity */
 export const severityRank = (severity) => ['info', 'warning', 'page', 'critical'].indexOf(severity ?? '');

@@ -27,6 +27,7 @@ public final class Browser implements AutoCloseable {
 
     private static final int DESKTOP_WIDTH = 1280;
     private static final int PHONE_WIDTH = 390;
+    private static final int SCREEN_HEIGHT = 800;
 
     private final ChromeDriver driver;
     private final List<String> expectedErrors = new ArrayList<>();
@@ -120,14 +121,44 @@ public final class Browser implements AutoCloseable {
     public void checkLayout(String name) throws IOException {
         Path directory = Files.createDirectories(Path.of("target", "screenshots"));
         for (int width : List.of(PHONE_WIDTH, DESKTOP_WIDTH)) {
-            driver.executeCdpCommand(
-                    "Emulation.setDeviceMetricsOverride",
-                    Map.of("width", width, "height", 1400, "deviceScaleFactor", 1, "mobile", false));
+            resize(width);
             Files.write(directory.resolve(name + "-" + width + ".png"), driver.getScreenshotAs(OutputType.BYTES));
             assertThat(driver.executeScript("return document.documentElement.scrollWidth"))
                     .as("width of %s", name)
                     .isEqualTo((long) width);
         }
+    }
+
+    /** Waits until the first matching element is wholly visible on a desktop without scrolling. */
+    public void awaitOnDesktopScreen(String selector) {
+        awaitOnScreen(selector, DESKTOP_WIDTH);
+    }
+
+    /** The same for a phone. */
+    public void awaitOnPhoneScreen(String selector) {
+        awaitOnScreen(selector, PHONE_WIDTH);
+        resize(DESKTOP_WIDTH);
+    }
+
+    /** Notices about the agent are left out, because a busy machine can cause one at any time. */
+    private void awaitOnScreen(String selector, int width) {
+        resize(width);
+        String bottom = """
+                const notices = [...document.querySelectorAll('main > .notice')];
+                notices.forEach(each => each.style.display = 'none');
+                const bottom = document.querySelector(arguments[0]).getBoundingClientRect().bottom + scrollY;
+                notices.forEach(each => each.style.display = '');
+                return Math.ceil(bottom)""";
+        Eventually.passes(
+                selector + " is on the first screen",
+                Waiting.LIMIT,
+                () -> assertThat((Long) driver.executeScript(bottom, selector)).isLessThanOrEqualTo(SCREEN_HEIGHT));
+    }
+
+    private void resize(int width) {
+        driver.executeCdpCommand(
+                "Emulation.setDeviceMetricsOverride",
+                Map.of("width", width, "height", 1400, "deviceScaleFactor", 1, "mobile", false));
     }
 
     /** Allows console errors that contain this text, for a failure that the test causes on purpose. */
