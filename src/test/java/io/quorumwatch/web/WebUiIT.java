@@ -44,7 +44,6 @@ class WebUiIT {
                 browser.awaitCount(".graph .link.good", 3);
                 browser.awaitCount(".answers .good", 4);
                 browser.awaitText(".passing", "Inactive conditions");
-                browser.awaitText(".overall", "Serving");
                 browser.awaitCount("[aria-label=Answers] + .members", 1);
                 browser.awaitOnDesktopScreen(".findings");
                 browser.checkLayout("etcd-healthy");
@@ -153,7 +152,7 @@ class WebUiIT {
             browser.awaitOnPhoneScreen(".answers");
             browser.checkLayout("answers");
 
-            browser.click(".demo [name=partition]");
+            browser.press(".demo [name=partition]");
             browser.awaitCount("[data-question=members] .bad", 1);
 
             browser.awaitCount(".node.leader.bad", 2);
@@ -164,14 +163,14 @@ class WebUiIT {
             // A request for the cluster can fall into the moment in which a reset has removed it.
             browser.expectError("404");
             clearsTheDemo(browser);
-            browser.click(".demo summary");
+            browser.press(".demo summary");
             for (Fault fault : Fault.values()) {
                 String button = ".demo [name=" + fault.word() + "]";
                 browser.awaitText(button, fault.label());
-                browser.click(button);
+                browser.press(button);
                 browser.awaitText(".demo [role=status]", fault.label(), fault.expectation());
                 if (fault != Fault.KILL_AGGREGATOR && fault != Fault.MUTE_AGGREGATOR) {
-                    browser.click(".demo [name=repair]");
+                    browser.press(".demo [name=repair]");
                     browser.awaitText(".demo [role=status]", "repaired");
                 }
             }
@@ -187,7 +186,7 @@ class WebUiIT {
     }
 
     private static void clearsTheDemo(Browser browser) {
-        browser.click(".demo [name=clear]");
+        browser.press(".demo [name=clear]");
         browser.awaitText(".demo [role=status]", "started again");
         browser.awaitText(".headline.good h1", "acme.mainnet is serving");
         browser.awaitCount(".answers .good", 3);

@@ -148,6 +148,7 @@ class WebUiProxyIT {
         browser.awaitCount(".clusters .strip", 300);
         assertThat(browser.texts(".clusters b")).startsWith("c250", "c200", "c120", "c1", "c2");
         browser.awaitText("body", "No current data for c200");
+        browser.awaitText(".clusters .state .good", "Serving");
         browser.awaitText(".clusters .acknowledged", "Acknowledged by " + MARKUP);
         browser.awaitText(".headline.paging", "c250 is down", "2 more clusters to check: c120, c200.");
         browser.awaitText(".clusters .paging", "Page", "c250 is down");

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.logging.Level;
 import org.openqa.selenium.By;
+import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
 import org.openqa.selenium.chrome.ChromeDriver;
 import org.openqa.selenium.chrome.ChromeDriverService;
@@ -104,6 +105,11 @@ public final class Browser implements AutoCloseable {
                 "click " + selector,
                 Waiting.LIMIT,
                 () -> driver.findElement(By.cssSelector(selector)).click());
+    }
+
+    /** Like {@link #click} with the keyboard, for an element that an update of the page can move away from under the pointer. */
+    public void press(String selector) {
+        Eventually.passes("press " + selector, Waiting.LIMIT, () -> type(selector, Keys.ENTER.toString()));
     }
 
     public void type(String selector, String text) {
