@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** The ground truth: {@linkplain Cluster#use uses} each member every second, whether or not the previous request has ended. */
 final class Client implements AutoCloseable {
@@ -23,17 +24,31 @@ final class Client implements AutoCloseable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Undo schedule;
 
+    /** See {@link Cluster#use}. */
+    private interface Request {
+        void send(Host member, Consumer<Boolean> written, Consumer<Boolean> usable);
+    }
+
     Client(Cluster cluster) {
-        List<Host> members = cluster.testbed().hosts();
+        this(cluster.testbed().hosts(), cluster::use);
+    }
+
+    /** A client that makes this write instead of the cluster's own. */
+    static Client writing(List<Host> members, Predicate<Host> write) {
+        return new Client(
+                members, (member, written, usable) -> written.andThen(usable).accept(write.test(member)));
+    }
+
+    private Client(List<Host> members, Request request) {
         members.forEach(member -> writes.put(member.name(), new ConcurrentLinkedQueue<>()));
         members.forEach(member -> uses.put(member.name(), new ConcurrentLinkedQueue<>()));
         schedule = Time.repeat(
-                Duration.ofSeconds(1), () -> members.forEach(member -> threads.execute(() -> use(cluster, member))));
+                Duration.ofSeconds(1), () -> members.forEach(member -> threads.execute(() -> use(request, member))));
     }
 
-    private void use(Cluster cluster, Host member) {
+    private void use(Request request, Host member) {
         long sentAt = Time.now();
-        cluster.use(member, recorder(writes.get(member.name()), sentAt), recorder(uses.get(member.name()), sentAt));
+        request.send(member, recorder(writes.get(member.name()), sentAt), recorder(uses.get(member.name()), sentAt));
     }
 
     private static Consumer<Boolean> recorder(Queue<Write> results, long sentAt) {

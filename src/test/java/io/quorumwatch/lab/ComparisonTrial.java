@@ -52,7 +52,7 @@ record ComparisonTrial(Plan plan, Cluster cluster, Client client, LiveAgent.Watc
             try (LiveAgent.Watch watch = agent.watch(plan.name(), List.of(), entry);
                     TrialRecorder unused =
                             new TrialRecorder(vertx, Trial.parse(entry, directory), directory, isRecorded);
-                    Client client = new Client(cluster);
+                    Client client = Client.writing(testbed.hosts(), EtcdComparison::write);
                     LivePrometheus prometheus = new LivePrometheus(testbed.hosts(), rules)) {
                 result = new ComparisonTrial(plan, cluster, client, watch, prometheus).play();
             }

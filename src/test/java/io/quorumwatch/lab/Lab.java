@@ -11,6 +11,7 @@ import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.zipnet.Zipnet;
 import io.quorumwatch.log.Logging;
+import io.quorumwatch.testing.process.ChildProcess;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -228,6 +229,7 @@ final class Lab implements Callable<Integer> {
         require(output != null && !Files.exists(output), "--prometheus-rules needs a new directory in --to");
         List<Plan> plans = ComparisonTrial.plans(system, chosen, seed);
         LivePrometheus.checkRules(ruleFile);
+        ChildProcess.useOwnSessions();
 
         Files.copy(ruleFile, Files.createDirectories(output).resolve("rules.yaml"));
         String heading = LivePrometheus.version() + "\n" + run(system, plans, output.toAbsolutePath());

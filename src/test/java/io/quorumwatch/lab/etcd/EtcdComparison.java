@@ -7,6 +7,7 @@ import static io.quorumwatch.lab.Fault.Target.LEADER;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.Http;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
 import java.time.Duration;
@@ -23,7 +24,21 @@ public final class EtcdComparison {
     private static final Duration REBOOT = Duration.ofSeconds(45);
     private static final Duration SETTLE = Duration.ofSeconds(5);
 
+    /** Longer than etcd's own request timeout of 7 s. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
     private EtcdComparison() {}
+
+    /**
+     * Returns whether a write was confirmed within the lab's usual timeout, but waits for etcd's own error. etcd counts a request whose
+     * client has hung up as {@code Canceled}, which is no failure to the mixin.
+     */
+    public static boolean write(Host member) {
+        long deadline = Time.now() + Http.TIMEOUT.toMillis();
+        Http.Response response =
+                Http.send(member, EtcdMembers.CLIENT_PORT, PATIENCE, "POST /v3/kv/put", "{\"key\":\"aw==\"}");
+        return response.ok() && Time.now() <= deadline;
+    }
 
     /** The address that the agent scrapes too. */
     public static String target(Host member) {

@@ -27,6 +27,8 @@ public final class ChildProcess implements AutoCloseable {
     /** An ignored signal is inherited, and a JVM cannot handle it: {@code nohup} ignores SIGHUP, and a background job SIGINT. */
     private static final List<String> DEFAULT_SIGNALS = prefixIfSupported("env", "--default-signal");
 
+    private static volatile boolean ownSessions;
+
     static {
         Runtime.getRuntime()
                 .addShutdownHook(
@@ -43,6 +45,11 @@ public final class ChildProcess implements AutoCloseable {
         this.output = ProcessOutput.of(name, process.getInputStream(), ProcessLog.open(name, process.pid()));
     }
 
+    /** Starts each later process in its own session. Linux shares CPU time between sessions, so they then cannot starve each other. */
+    public static void useOwnSessions() {
+        ownSessions = true;
+    }
+
     /** Starts the command in the directory; its output and its errors are read as one stream. */
     public static ChildProcess start(
             String name, Path directory, Map<String, String> environment, List<String> command) {
@@ -51,6 +58,10 @@ public final class ChildProcess implements AutoCloseable {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectInput(new File("/dev/null"));
+        if (ownSessions) {
+            builder.command(Stream.concat(Stream.of("setsid"), builder.command().stream())
+                    .toList());
+        }
         builder.environment().putAll(Programs.environment());
         builder.environment().putAll(environment);
         try {
