@@ -1,6 +1,7 @@
 package io.quorumwatch.recovery;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
@@ -50,12 +51,14 @@ final class LastKnownUpdate {
         check = succeeded ? new DataCheck(before, confirmed, state, now) : known;
         List<ObservedMember> leaders = check.leaders();
         leader = leaders.size() == 1 ? leaders.get(0) : null;
+        Duration grace = LIST_GRACE.plus(
+                Objects.requireNonNullElse(state.plan().cluster().options().probeEvery(), Duration.ZERO));
         keepsList = state.topology() != Topology.EXTERNAL
                 && (leader == null
                         ? before.leader() != null
                         : leader.status().members() == null
                                 && before.ledAt() != null
-                                && now.isBefore(before.ledAt().plus(LIST_GRACE)));
+                                && now.isBefore(before.ledAt().plus(grace)));
     }
 
     /** Whether another cluster has taken over: all members follow its leader, or it was restored from this one, of which none responds. */
@@ -111,7 +114,17 @@ final class LastKnownUpdate {
         if (leader == null || keepsList) {
             return before.ledAt();
         }
-        return state.topology() == Topology.EXTERNAL || leader.status().members() != null ? at : null;
+        if (state.topology() == Topology.EXTERNAL) {
+            return at;
+        }
+        MemberStatus status = leader.status();
+        if (status.members() == null) {
+            return null;
+        }
+        // A list without a date came with the latest probe.
+        return Optional.ofNullable(status.attributes().get(Plan.LISTED_AT))
+                .map(Instant::parse)
+                .orElse(status.connection() == null ? at : status.connection().at());
     }
 
     private boolean hasSeveralAddresses() {
@@ -197,7 +210,8 @@ final class LastKnownUpdate {
         List<Entry> unassigned = new ArrayList<>(entries.values());
         entries.replaceAll((name, entry) -> entry.with(Role.NONE));
         List<Peer> unmatched = new ArrayList<>();
-        for (Peer peer : list) {
+        for (Peer listed : list) {
+            Peer peer = withKnownName(listed, list);
             only(unassigned, entry -> peer.id().equals(entry.identity()))
                     .ifPresentOrElse(entry -> assign(entry, peer, unassigned), () -> unmatched.add(peer));
         }
@@ -206,6 +220,17 @@ final class LastKnownUpdate {
             assign(entry, peer, unassigned);
         }
         return (int) list.stream().filter(peer -> !peer.learner()).count();
+    }
+
+    /** The list can have a member under its id, because the cluster has forgotten its name. */
+    private Peer withKnownName(Peer peer, List<Peer> list) {
+        return entries.values().stream()
+                .filter(entry -> peer.id().equals(entry.id()))
+                .flatMap(entry -> Stream.ofNullable(entry.identity()))
+                .filter(name -> list.stream().noneMatch(other -> other.id().equals(name)))
+                .findFirst()
+                .map(name -> new Peer(name, name, peer.learner(), peer.peerUrl()))
+                .orElse(peer);
     }
 
     /** Where an external store elects the leader, the list shows who runs, and not who belongs. */

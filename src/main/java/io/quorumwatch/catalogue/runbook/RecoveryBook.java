@@ -121,6 +121,9 @@ public record RecoveryBook(
         /** The attribute with a member's address in the member list, which may differ from the one that the member reports. */
         public static final String LISTED_ADDRESS = "listed-address";
 
+        /** The leader's attribute with the time at which the member list was read. The list outlasts the agent's access to it. */
+        public static final String LISTED_AT = "listed-at";
+
         /** The proof by the last member list that a leader confirmed. */
         public static final String MEMBER_LIST = "member-list";
     }
@@ -129,7 +132,7 @@ public record RecoveryBook(
      * One instruction, or a sequence of steps.
      *
      * @param members on whom the instruction is carried out, or for whom the sequence is repeated; null for neither
-     * @param requires what must hold for the step's first member: {@link #LISTED}, or a signal that is above 0
+     * @param requires what must hold for the step's first member: {@link #LISTED}, {@link #SOURCE_HAS_ALL}, or a signal that is above 0
      * @param unless what must not
      * @param otherwise how to go on, which the command prints when it fails
      * @param repeat whether the command may fail until the cluster is ready for it
@@ -150,6 +153,9 @@ public record RecoveryBook(
 
         /** The cluster's member list still has the member. */
         public static final String LISTED = "listed";
+
+        /** Every survivor runs, and the agent has seen no data on any of them that the source lacks. */
+        public static final String SOURCE_HAS_ALL = "source-has-all";
     }
 
     /** The plans of a profile, parsed and validated on first use. */

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.smithy.jmespath.JmespathException;
@@ -57,9 +58,9 @@ public record JsonRows(
         for (JsonNode row : table) {
             String key = keys.hasNext() ? keys.next() : null;
             String name = id == null ? JsonValues.text(key) : JsonValues.text(runtime.read(id, row));
-            if (name != null && rows.size() < PeerTable.MAX_ROWS) {
+            if (rows.size() < PeerTable.MAX_ROWS) {
                 rows.add(new PeerTable.Row(
-                        name,
+                        Objects.requireNonNullElse(name, ""),
                         voter == null ? 1 : voter.read(row, runtime),
                         healthy == null ? Double.NaN : healthy.read(row, runtime),
                         index == null ? Double.NaN : index.read(row, runtime),

@@ -21,7 +21,7 @@ public record PeerTable(
     /** The most rows that are read. No consensus group comes close. */
     static final int MAX_ROWS = 64;
 
-    /** One member. A number is {@code NaN} if it is unknown. */
+    /** One member. A number is {@code NaN} if it is unknown, and the id is empty if it cannot be read. */
     public record Row(
             String id,
             double voter,

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.definition.PeerTable;
 import io.quorumwatch.profile.definition.Profile;
@@ -42,13 +43,16 @@ final class ClusterPeers {
     private final LeaderClaims claims;
     private final ProvenLag lag;
     private final NeededMembers needed;
+    private final MemberListRows rows;
     private final Duration pollEvery;
 
     /** The latest member list. It outlasts its leader, because it matters most when there is none. */
     private @Nullable List<MemberStatus.Peer> listed;
 
-    /** From the latest leader, by id. */
-    private Map<String, String> addresses = Map.of();
+    /** The report that had this list, and the first scrape that had its response. */
+    private PeerReport listing = PeerReport.NONE;
+
+    private Instant listedAt = Instant.EPOCH;
 
     private @Nullable Follower lastLeader;
     private double lastTerm = Double.NaN;
@@ -56,6 +60,7 @@ final class ClusterPeers {
     private ClusterPeers(Profile profile, ClusterConfig cluster, PeerNames names, Duration maxAge) {
         this.profile = profile;
         this.names = names;
+        rows = new MemberListRows(names);
         needed = new NeededMembers(profile, names);
         Topology topology = profile.catalogue().topology();
         pollEvery = cluster.pollEvery();
@@ -86,6 +91,7 @@ final class ClusterPeers {
 
     void change(ClusterConfig cluster, List<String> group) {
         needed.change(cluster);
+        rows.keepOnly(group);
         members.keySet().retainAll(group);
         group.forEach(name -> members.computeIfAbsent(name, unused -> new Follower()));
         claims.keepOnly(members.keySet());
@@ -159,7 +165,7 @@ final class ClusterPeers {
         }
         member.scraped(signals.build(), now);
         member.report = PeerReport.of(
-                profile.json().peers(), scrape, page, member.signals.isTrue(Signal.LEADS), member.tookOver);
+                profile.json().peers(), rows, scrape, page, member.signals.isTrue(Signal.LEADS), member.tookOver);
         Follower leader = links.leader(now);
         List<MemberStatus.Peer> own = withLeader(name, member, member.report.members());
         if (own != null && ReportedPeers.areRequired(profile.catalogue())) {
@@ -168,7 +174,8 @@ final class ClusterPeers {
         }
         if (own != null && (listed == null || member.equals(leader))) {
             listed = own;
-            addresses = member.report.addresses();
+            listedAt = repeatsListing(member.report) ? listedAt : now;
+            listing = member.report;
         }
         if (listed == null && member.signals.isTrue(Signal.LEADS)) {
             signals.set(Signal.MEMBERS_NEEDED, needed.read(member.signals, member.report));
@@ -177,6 +184,12 @@ final class ClusterPeers {
             signals.set(Signals.PROVEN_LAG, provenLag(scrape, member, leader, staleIndex));
         }
         return new Result(links(name, member, signals, now), own == null ? listed : own);
+    }
+
+    /** Each scrape carries the response to a background request until the next one arrives, which may be equal. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean repeatsListing(PeerReport report) {
+        return report.listResponse() != null && report.listResponse() == listing.listResponse();
     }
 
     /** Some leaders list only their followers. The leader is not added where it may be listed under an id that we do not know. */
@@ -281,13 +294,21 @@ final class ClusterPeers {
                 : lag.of(new PeerReport.Cell(index.value(), index.asOf().minus(pollEvery)));
     }
 
-    /** Until a member has shown its id, its configured name stands in. */
-    /** The member's address in the member list; null if that has none. */
-    @Nullable
-    String addressOf(String member) {
-        return addresses.get(idOf(member));
+    /** Notes the id among a member's own attributes, and adds those that come from the member list. */
+    void complete(String name, Map<String, String> attributes) {
+        rows.rememberId(name, attributes.get("id"));
+        String address = listing.addresses().get(idOf(name));
+        if (address != null) {
+            attributes.putIfAbsent("address", address);
+            attributes.putIfAbsent(Plan.LISTED_ADDRESS, address);
+        }
+        Follower member = members.get(name);
+        if (listed != null && member != null && member.signals.isTrue(Signal.LEADS)) {
+            attributes.put(Plan.LISTED_AT, listedAt.toString());
+        }
     }
 
+    /** Until a member has shown its id, its configured name stands in. */
     private String idOf(String member) {
         return Objects.requireNonNullElse(names.identityOf(member), member);
     }

@@ -6,7 +6,6 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
@@ -306,8 +305,7 @@ public final class ClusterReader implements LookReader {
                 .attributes()
                 .forEach((name, rule) -> attributes.compute(name, (key, absent) -> textOn(page, rule)));
         if (peers != null) {
-            attributes.computeIfAbsent("address", key -> peers.addressOf(member));
-            attributes.computeIfAbsent(RecoveryBook.Plan.LISTED_ADDRESS, key -> peers.addressOf(member));
+            peers.complete(member, attributes);
         }
         return attributes;
     }

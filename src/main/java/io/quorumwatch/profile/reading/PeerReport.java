@@ -1,7 +1,9 @@
 package io.quorumwatch.profile.reading;
 
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.profile.definition.JsonRows;
 import io.quorumwatch.profile.definition.PeerTable;
+import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.Look;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -11,10 +13,19 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What the peers tables of one scrape say, joined by id. The first table that has a value gives it. */
-record PeerReport(List<Table> tables, @Nullable List<MemberStatus.Peer> members) {
+/**
+ * What the peers tables of one scrape say, joined by id. The first table that has a value gives it.
+ *
+ * @param addresses where each member's peers connect to it, for those of which a row says so
+ * @param listResponse the response that has the member list; null unless that is JSON
+ */
+record PeerReport(
+        List<Table> tables,
+        @Nullable List<MemberStatus.Peer> members,
+        Map<String, String> addresses,
+        @Nullable JsonResponse listResponse) {
 
-    static final PeerReport NONE = new PeerReport(List.of(), null);
+    static final PeerReport NONE = new PeerReport(List.of(), null, Map.of(), null);
 
     /**
      * A value from a table.
@@ -30,20 +41,34 @@ record PeerReport(List<Table> tables, @Nullable List<MemberStatus.Peer> members)
      *
      * @param tookOver when the member became the leader. Values from before then describe its predecessor's followers
      */
-    static PeerReport of(List<PeerTable> definitions, Look scrape, PageIndex page, boolean leads, Instant tookOver) {
+    static PeerReport of(
+            List<PeerTable> definitions,
+            MemberListRows list,
+            Look scrape,
+            PageIndex page,
+            boolean leads,
+            Instant tookOver) {
         List<Table> tables = new ArrayList<>();
         List<MemberStatus.Peer> members = null;
+        Map<String, String> addresses = new TreeMap<>();
+        JsonResponse listResponse = null;
         for (PeerTable definition : definitions) {
             List<PeerTable.Row> rows = leads || !definition.onlyWhenLeading()
                     ? definition.rows().read(page::samples, scrape.responses())
                     : null;
-            // A member list includes its author, so an empty one is not ready yet.
-            if (rows == null || (rows.isEmpty() && definition.listsMembers())) {
+            if (rows == null) {
                 continue;
             }
-            Map<String, PeerTable.Row> byId = new TreeMap<>();
-            rows.forEach(row -> byId.putIfAbsent(Peers.canonical(row.id()), row));
+            Map<String, PeerTable.Row> byId = definition.listsMembers() ? list.identify(rows) : byId(rows);
+            // A member list includes its author, so an empty one is not ready yet.
+            if (byId.isEmpty() && definition.listsMembers()) {
+                continue;
+            }
+            byId.forEach((id, row) -> addresses.computeIfAbsent(id, absent -> row.address()));
             if (members == null && definition.listsMembers()) {
+                listResponse = definition.rows() instanceof JsonRows json
+                        ? scrape.responses().get(json.request())
+                        : null;
                 // A member whose vote is unknown counts as a voter, which can only make restart advice stricter.
                 members = byId.entrySet().stream()
                         .map(row -> new MemberStatus.Peer(
@@ -55,7 +80,15 @@ record PeerReport(List<Table> tables, @Nullable List<MemberStatus.Peer> members)
                 tables.add(new Table(byId, definition.healthyIfAbsent(), asOf));
             }
         }
-        return new PeerReport(tables, members);
+        return new PeerReport(tables, members, addresses, listResponse);
+    }
+
+    private static Map<String, PeerTable.Row> byId(List<PeerTable.Row> rows) {
+        Map<String, PeerTable.Row> byId = new TreeMap<>();
+        rows.stream()
+                .filter(row -> !row.id().isEmpty())
+                .forEach(row -> byId.putIfAbsent(Peers.canonical(row.id()), row));
+        return byId;
     }
 
     @Nullable
@@ -66,19 +99,6 @@ record PeerReport(List<Table> tables, @Nullable List<MemberStatus.Peer> members)
     @Nullable
     Cell index(String id) {
         return first(id, PeerTable.Row::index, table -> Double.NaN);
-    }
-
-    /** Where each member's peers connect to it, for those of which a row says so. */
-    Map<String, String> addresses() {
-        Map<String, String> addresses = new TreeMap<>();
-        for (Table table : tables) {
-            table.rows().forEach((id, row) -> {
-                if (row.address() != null) {
-                    addresses.putIfAbsent(id, row.address());
-                }
-            });
-        }
-        return addresses;
     }
 
     /** Whether each peer is healthy, for those of which a row says so. */

@@ -23,6 +23,7 @@ public final class PeerRows {
         return profile.json().peers().stream()
                 .map(table -> Stream.ofNullable(table.rows().read(metrics::samples, responses))
                         .flatMap(List::stream)
+                        .filter(row -> !row.id().isEmpty())
                         .map(row -> new PeerTable.Row(
                                 Peers.canonical(row.id()), row.voter(), row.healthy(), row.index(), row.address()))
                         .toList())

@@ -92,7 +92,8 @@ attributes:
 peers:
   request: autopilot
   list: /Servers
-  id: /Name
+  # A voter that gossip has forgotten has an empty name.
+  id: {query: "Name || ID"}
   voter: /Voter
   # The column Healthy turns false after 200 ms without contact, which a busy host causes. Autopilot removes the row of a dead server.
   healthy: {field: /SerfStatus, equals: alive, missing: 0}
