@@ -78,7 +78,10 @@ final class RestartCheck {
                 .or(this::checkOwnView)
                 .orElseGet(() -> checkMember(notBefore));
         return advice.safe() && mayRun()
-                ? checkApproval(advice.reason()).or(this::checkCutOffReader).orElse(advice)
+                ? checkApproval(advice.reason())
+                        .or(this::checkCutOffReader)
+                        .or(this::checkLoopback)
+                        .orElse(advice)
                 : advice;
     }
 
@@ -106,6 +109,12 @@ final class RestartCheck {
 
     private Optional<RestartAdvice> checkCutOffReader() {
         return cost.ofCutOffReader().map(price -> advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), price));
+    }
+
+    private Optional<RestartAdvice> checkLoopback() {
+        return new LoopbackAddress(state, target, quorum.voters(), now)
+                .refusal()
+                .map(message -> advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), message));
     }
 
     /** Whether there is evidence for that: a fault of its own, a step that restarts it, or a repair of the profile. */

@@ -20,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restart advice from probe results. Member {@code a} leads, and the advice is for {@code b}. */
 class ProbedRestartAdviceTest {
@@ -89,6 +91,35 @@ class ProbedRestartAdviceTest {
 
         report("b", THREE, true, new Connection(START, null, null, START));
         assertThat(advice().reason()).isEqualTo(Reason.CERTIFICATE_EXPIRED);
+    }
+
+    @Test
+    void onlyTheLeadersApprovalDoubtsTheLinksBetweenFollowers() {
+        allList(THREE);
+
+        assertThat(RestartAdvice.of(ledger.snapshot(START), "a", START, START).warnings())
+                .anyMatch(warning -> warning.startsWith("The links between the followers are not proven"));
+        assertThat(advice().warnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "localhost, 10.0.0.1, false",
+        "127.0.1.1, db_1, false",
+        "[::1], [fd00::1], false",
+        "127.0.0.1, localhost, true",
+        "10.0.0.2, 127.0.0.1, true",
+        "127.example.org, 10.0.0.1, true"
+    })
+    void refusesAVoterOnLoopbackAmongPeersThatAreNot(String own, String others, boolean safe) {
+        allList(THREE.stream()
+                .map(peer -> new Peer(
+                        peer.id(), peer.name(), false, "http://" + (peer.name().equals("b") ? own : others) + ":2380"))
+                .toList());
+
+        assertThat(advice().safe()).isEqualTo(safe);
+        assertThat(advice().message().matches(".*etcdctl member update id-b .* needs no approval.*"))
+                .isEqualTo(!safe);
     }
 
     private RestartAdvice advice() {

@@ -158,7 +158,9 @@ class GuardServerVertxTest {
     void warnModeReturnsARefusalAsAWarning() throws Exception {
         load("warn");
 
-        assertThat(delete(0)).contains("\"warnings\":[]");
+        assertThat(delete(0))
+                .contains("\"warnings\":[\"The links between the followers")
+                .doesNotContain("not safe");
         assertThat(delete(1)).contains("\"allowed\":true", "Removing etcd-1 is not safe");
     }
 

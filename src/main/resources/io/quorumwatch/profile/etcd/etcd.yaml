@@ -178,6 +178,10 @@ charts:
   database: {title: Database size, signal: database-bytes, unit: bytes}
 
 restart-advice:
+  # Followers keep reporting a link that silently drops packets, until an election uses it.
+  warn:
+    - signal: leads
+      message: The links between the followers are not proven. If they are cut, the cluster has no leader until {member} is back.
   # etcd serves clients only once it has had a leader.
   reads-without-leader:
     signal: leader-changes
