@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -53,11 +54,20 @@ public final class Urls {
 
     /** Returns the URL without credentials, and with its query and unknown path segments replaced. */
     public static String redact(URI url) {
-        return EventBusAddress.is(url) ? url.toString() : redact(url.toString());
+        return redactExcept(url, Set.of());
+    }
+
+    /** Like {@link #redact(URI)}, and keeps the path segments that the caller knows to be public. Internal. */
+    public static String redactExcept(URI url, Set<String> known) {
+        return EventBusAddress.is(url) ? url.toString() : redact(url.toString(), known);
     }
 
     /** Like {@link #redact(URI)}, for text that may be a malformed or relative URL. */
     public static String redact(String url) {
+        return redact(url, Set.of());
+    }
+
+    private static String redact(String url, Set<String> known) {
         if (UNREAD.matcher(url).lookingAt()) {
             return "(from a file that was not read)";
         }
@@ -68,7 +78,10 @@ public final class Urls {
             return REDACTED;
         }
         String path = Stream.of(parts.group("path").split("/", -1))
-                .map(segment -> PUBLIC_SEGMENT.matcher(segment).matches() ? segment : REDACTED)
+                .map(segment -> known.contains(segment)
+                                || PUBLIC_SEGMENT.matcher(segment).matches()
+                        ? segment
+                        : REDACTED)
                 .collect(Collectors.joining("/"));
         String query = parts.group("query");
         return Objects.toString(parts.group("scheme"), "")

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.MemberUrl;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.MemberSnapshot;
 import io.quorumwatch.health.RoundPoint;
@@ -44,7 +45,8 @@ final class ClusterJson {
         List<Object> members = new ArrayList<>();
         Map<String, Verdict> lagging = ofLagByMember(cluster);
         for (MemberSnapshot member : cluster.members().values()) {
-            Map<String, Object> entry = member(member, cluster.state().member(member.name()));
+            Map<String, Object> entry =
+                    member(cluster.state().plan(), member, cluster.state().member(member.name()));
             entry.put("serving", cluster.state().servingJson(member.name(), cluster.at()));
             members.add(entry);
             if (!member.up()) {
@@ -112,14 +114,23 @@ final class ClusterJson {
         return json;
     }
 
-    private static Map<String, Object> member(MemberSnapshot member, @Nullable ObservedMember observed) {
+    private static Map<String, Object> member(
+            WatchPlan plan, MemberSnapshot member, @Nullable ObservedMember observed) {
         MemberReading last = member.last();
         MemberReading seen = member.lastSeen();
         Map<String, Object> json = new TreeMap<>();
         json.put("name", member.name());
         json.put("role", member.role());
         json.put("in_group", member.inCommittee());
-        put(json, "address", observed == null ? null : observed.config().displayUrl());
+        put(
+                json,
+                "address",
+                observed == null
+                        ? null
+                        : MemberUrl.of(
+                                plan.catalogue(),
+                                plan.watched(),
+                                observed.config().metrics()));
         json.put("state", member.state().word());
         json.put("up", member.up());
         put(json, "asked_at", last == null ? null : JsonForm.time(last.askedAt()));

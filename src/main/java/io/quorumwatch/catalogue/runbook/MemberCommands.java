@@ -5,6 +5,7 @@ import static io.quorumwatch.catalogue.runbook.ShellText.quote;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.Urls;
 import java.net.URI;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -31,12 +32,16 @@ final class MemberCommands {
     private final @Nullable String pod;
 
     MemberCommands(MemberConfig member) {
+        this(member, member::displayUrl);
+    }
+
+    MemberCommands(MemberConfig member, Supplier<@Nullable String> shownUrl) {
         URI address = member.metrics();
         String hostName = address == null ? null : UrlHost.host(address);
         name = member.name();
         host = Objects.requireNonNullElse(hostName, "the host of " + name);
         // Redaction is costly, and few steps show the URL.
-        url = () -> Objects.requireNonNullElse(member.displayUrl(), "URL");
+        url = () -> Objects.requireNonNullElse(shownUrl.get(), "URL");
         port = address == null || UrlHost.port(address) < 0 ? null : String.valueOf(UrlHost.port(address));
         authority = hostName == null ? null : hostName + ":" + Objects.requireNonNullElse(port, "443");
         unit = logSetting(member, "unit");
@@ -77,6 +82,12 @@ final class MemberCommands {
     /** The scrape URL without its secrets. */
     String url() {
         return url.get();
+    }
+
+    /** A redacted URL would request something else, so a command has a placeholder in its place. */
+    String urlArgument() {
+        String shown = url();
+        return shown.contains(Urls.REDACTED) ? "URL" : shown;
     }
 
     String restart() {
@@ -143,12 +154,12 @@ final class MemberCommands {
 
     String metric(String metric) {
         return scraped
-                ? "run `curl -s " + quote(url()) + " | grep " + quote(metric) + "`"
+                ? "run `curl -s " + quote(urlArgument()) + " | grep " + quote(metric) + "`"
                 : "check " + metric + " on " + name;
     }
 
     String inspect(String profile) {
-        return "run `quorumwatch inspect " + quote(url()) + " --profile " + quote(profile) + "`";
+        return "run `quorumwatch inspect " + quote(urlArgument()) + " --profile " + quote(profile) + "`";
     }
 
     String certificate() {

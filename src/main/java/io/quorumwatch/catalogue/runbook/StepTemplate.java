@@ -51,7 +51,9 @@ public final class StepTemplate {
             WatchPlan plan, @Nullable MemberConfig member, @Nullable String leader, Map<String, Object> details) {
         this.plan = plan;
         this.member = member;
-        this.commands = member == null ? new MemberCommands(noun()) : new MemberCommands(member);
+        this.commands = member == null
+                ? new MemberCommands(noun())
+                : new MemberCommands(member, () -> MemberUrl.of(plan.catalogue(), plan.watched(), member.metrics()));
         this.leader = leader;
         this.details = details;
     }
@@ -117,7 +119,9 @@ public final class StepTemplate {
         if (before.chars().filter(character -> character == '`').count() % 2 == 1) {
             return value == null
                     ? GeneralWording.argument(unqualified(name))
-                    : ShellText.value(before.substring(before.lastIndexOf('`') + 1), value);
+                    : ShellText.value(
+                            before.substring(before.lastIndexOf('`') + 1),
+                            name.equals("url") ? commands.urlArgument() : value);
         }
         return value == null ? continuing(before, describe(name, before)) : ShellText.prose(value);
     }

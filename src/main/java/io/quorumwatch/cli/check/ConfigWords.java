@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.catalogue.runbook.MemberUrl;
 import io.quorumwatch.cli.console.DecimalText;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
@@ -18,10 +19,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,14 +31,13 @@ final class ConfigWords {
 
     private ConfigWords() {}
 
-    /** A member's URL without secrets. The default path of its profile is not one, but the query may be. */
+    /** A member's URL without secrets. Its profile is loaded only if that may reveal more. */
     static String url(ClusterConfig cluster, URI url) {
         String redacted = Urls.redact(url);
-        if (cluster.userProfile() == null
-                || !Profiles.load().profile(cluster).terms().pages().path().equals(url.getRawPath())) {
-            return redacted;
-        }
-        return redacted.replaceFirst("(?<=[^:/])/[^?#]*", Matcher.quoteReplacement(url.getRawPath()));
+        return redacted.contains(Urls.REDACTED)
+                ? Objects.requireNonNull(
+                        MemberUrl.of(Profiles.load().profile(cluster).catalogue(), cluster.name(), url))
+                : redacted;
     }
 
     /** A parameter's value as it is written in the file. */

@@ -75,8 +75,8 @@ class MemberCommandsTest {
     @Test
     void omitsSecretsFromUrls() {
         MemberCommands commands = member("http://host:1/metrics?key=hunter2", "file", "path", "/x");
-        assertThat(List.of(commands.metric("up"), commands.inspect("raft"), commands.url()))
-                .allSatisfy(text ->
-                        assertThat(text).contains("http://host:1/metrics").doesNotContain("hunter2"));
+        assertThat(commands.url()).isEqualTo("http://host:1/metrics?REDACTED");
+        assertThat(commands.metric("up")).isEqualTo("run `curl -s URL | grep up`");
+        assertThat(commands.inspect("raft")).isEqualTo("run `quorumwatch inspect URL --profile raft`");
     }
 }
