@@ -15,10 +15,12 @@ import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.internal.VertxSupport;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
 import io.quorumwatch.wiring.AgentRuntime;
 import io.quorumwatch.wiring.HealthProcedures;
+import io.quorumwatch.wiring.OwnRaftMembers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -48,6 +50,7 @@ public final class Agent extends VerticleBase {
     private volatile @Nullable AgentOptions options;
     private volatile @Nullable AgentRuntime runtime;
     private final WatcherRegistry watchers;
+    private final OwnRaftMembers raftMembers = new OwnRaftMembers();
 
     /** Creates an agent whose {@link AgentOptions} are the configuration of its deployment, as for deployment by class name. */
     public Agent() {
@@ -92,6 +95,7 @@ public final class Agent extends VerticleBase {
         }
         AgentOptions given = Objects.requireNonNullElseGet(options, () -> new AgentOptions(config()));
         options = given;
+        given.raftHandlers().forEach((group, handler) -> raftMembers.serve(vertx.eventBus(), group, handler));
         return context.executeBlocking(() -> build(given)).compose(built -> {
             Future<Void> started = built.start(context);
             runtime = built;
@@ -156,14 +160,28 @@ public final class Agent extends VerticleBase {
         return whenDeployed(running -> running.addCluster(() -> defaults.loadCluster(copy)));
     }
 
+    /** Like {@link #addCluster(JsonObject)}, for a group with the profile {@code raft} of which the agent sees only this JVM's own member. */
+    public Future<Void> addRaftGroup(String name, String member, RaftReplyHandler handler) {
+        return addRaftGroup(JsonObject.of("name", name), member, handler);
+    }
+
+    /** Like {@link #addRaftGroup(String, String, RaftReplyHandler)}, with {@code name} and any other keys of a cluster except its members. */
+    public Future<Void> addRaftGroup(JsonObject group, String member, RaftReplyHandler handler) {
+        Objects.requireNonNull(handler, "handler");
+        JsonObject cluster = OwnRaftMembers.cluster(group, member);
+        return whenDeployed(
+                running -> raftMembers.add(context, cluster.getString("name"), handler, () -> addCluster(cluster)));
+    }
+
     /**
-     * Stops watching a cluster that {@link #addCluster} has added, and removes its watchers. Its open incident ends as no longer monitored.
+     * Stops watching a cluster that was added to the running agent, and removes its watchers. Its open incident ends as no longer monitored.
      *
      * @return completes when the cluster is not watched, also if it never was. It fails with an {@link IllegalArgumentException} for a
      *     cluster of the configuration, which only a reload removes
      */
     public Future<Void> removeCluster(String name) {
-        return whenDeployed(running -> running.removeCluster(name));
+        return whenDeployed(running -> running.removeCluster(name))
+                .onSuccess(removed -> context.runOnContext(now -> raftMembers.remove(name)));
     }
 
     private Future<Void> whenDeployed(Function<AgentRuntime, Future<Void>> change) {

@@ -7,11 +7,16 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.face.web.Routes;
+import io.quorumwatch.raft.RaftReplyHandler;
+import io.quorumwatch.wiring.OwnRaftMembers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,7 @@ public final class AgentOptions {
 
     private final JsonObject json;
     private final List<Routes> routes = new ArrayList<>();
+    private final Map<String, RaftReplyHandler> raftHandlers = new HashMap<>();
     private @Nullable PrometheusMeterRegistry registry;
     private boolean interceptEventBus;
 
@@ -41,6 +47,7 @@ public final class AgentOptions {
     public AgentOptions(AgentOptions other) {
         this(other.json);
         routes.addAll(other.routes);
+        raftHandlers.putAll(other.raftHandlers);
         registry = other.registry;
         interceptEventBus = other.interceptEventBus;
     }
@@ -86,6 +93,18 @@ public final class AgentOptions {
         return this;
     }
 
+    /** Adds a cluster with the profile {@code raft}, of which the agent sees only this JVM's own member. */
+    public AgentOptions addRaftGroup(String name, String member, RaftReplyHandler handler) {
+        return addRaftGroup(JsonObject.of("name", name), member, handler);
+    }
+
+    /** Like {@link #addRaftGroup(String, String, RaftReplyHandler)}, with {@code name} and any other keys of a cluster except its members. */
+    public AgentOptions addRaftGroup(JsonObject group, String member, RaftReplyHandler handler) {
+        JsonObject cluster = OwnRaftMembers.cluster(group, member);
+        raftHandlers.put(cluster.getString("name"), Objects.requireNonNull(handler, "handler"));
+        return addCluster(cluster);
+    }
+
     /** Exports the agent's metrics through this registry while it is deployed. By default it has its own. */
     public AgentOptions setRegistry(PrometheusMeterRegistry meters) {
         registry = meters;
@@ -108,7 +127,7 @@ public final class AgentOptions {
         return this;
     }
 
-    /** Returns the settings, including any secrets. The registry, the routes and the interception have no JSON form. */
+    /** Returns the settings, including any secrets. The registry, the routes, the handlers and the interception have no JSON form. */
     public JsonObject toJson() {
         return json.copy();
     }
@@ -150,6 +169,10 @@ public final class AgentOptions {
     @Nullable
     PrometheusMeterRegistry registry() {
         return registry;
+    }
+
+    Map<String, RaftReplyHandler> raftHandlers() {
+        return raftHandlers;
     }
 
     List<Routes> routes() {

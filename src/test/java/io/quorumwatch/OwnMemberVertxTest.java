@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent that sees only n1, a mock member of a group of three. */
 @Tag("slow")
@@ -107,6 +108,44 @@ class OwnMemberVertxTest {
         ComponentHealth service = world.agent.health().components().get("orders/service");
         assertThat(service.reason()).isEqualTo("member-unhealthy");
         assertThat(service.details()).containsEntry("state", "unknown");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"starting", "stopping"})
+    void aMemberThatIsNotRunningIsNotReady(String lifecycle) throws Exception {
+        start(Setup.OWN_MEMBER, reply("follower", "n2", "n2").put("lifecycle", lifecycle));
+        assertThat(world.statuses).containsOnly(HealthStatus.NOT_READY);
+        world.run(2);
+        assertThat(world.agent.health().components().get("orders/service").reason())
+                .isEqualTo("member-" + lifecycle);
+
+        replyWith(reply("follower", "n2", "n2").put("lifecycle", "running"));
+        world.run(2);
+        assertSilentFor(5);
+    }
+
+    @Test
+    void aFollowerThatAppliesNoneOfItsEntriesIsNotReady() throws Exception {
+        start(Setup.OWN_MEMBER, reply("follower", "n2", "n2"));
+        replyWith(reply("follower", "n2", "n2").put("pending_proposals", 36));
+        assertSilentFor(4);
+        world.run(3);
+        world.run(20);
+        assertThat(world.statuses).containsOnly(HealthStatus.NOT_READY);
+        assertThat(world.incidents).noneMatch(incident -> incident.impact().service() == Impact.Service.NOT_SERVING);
+
+        world.member("n1", () -> world.writing(reply("follower", "n2", "n2")).put("pending_proposals", 36));
+        world.run(2);
+        world.run(10);
+        assertThat(world.statuses).allMatch(HealthStatus::healthy);
+    }
+
+    @Test
+    void aDeposedLeaderStaysReadyWithItsOwnProposals() throws Exception {
+        start(Setup.VOTERS, reply("leader", "n1", "n2", "n3"));
+        replyWith(reply("follower", "n2", "n2").put("pending_proposals", 3).put("oldest_wait_seconds", 60));
+
+        assertSilentFor(20);
     }
 
     static Stream<Arguments> cutOffs() {

@@ -26,8 +26,14 @@ final class RoutineWork {
     private static final String SEALED = "node-sealed";
 
     /** Causes that say no more than that a member is away. Any other proven cause, such as a failed image pull, needs a person. */
-    private static final Set<String> ABSENCES =
-            Set.of(Cause.MEMBER_STOPPED, Cause.MEMBER_FROZEN, Cause.MEMBER_RESTARTED, Cause.PLANNED_WORK, SEALED);
+    private static final Set<String> ABSENCES = Set.of(
+            Cause.MEMBER_STOPPED,
+            Cause.MEMBER_FROZEN,
+            Cause.MEMBER_RESTARTED,
+            Cause.PLANNED_WORK,
+            SEALED,
+            "member-starting",
+            "member-stopping");
 
     private static final Set<String> CONSEQUENCES = Stream.of(
                     Condition.MEMBER_DOWN,

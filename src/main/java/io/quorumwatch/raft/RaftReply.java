@@ -2,6 +2,7 @@ package io.quorumwatch.raft;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -57,7 +58,7 @@ public final class RaftReply {
         return this;
     }
 
-    /** Sets the ids of the members that it has heard from in the last few seconds. A follower lists at least its leader. */
+    /** Sets the ids of the members that it has heard from lately. A follower lists at least its leader, and a leader includes its learners. */
     public RaftReply setPeers(Collection<String> peers) {
         json.put("peers", new JsonArray(new ArrayList<>(peers)));
         return this;
@@ -84,6 +85,21 @@ public final class RaftReply {
     /** Sets how many proposals wait to be committed. */
     public RaftReply setPendingProposals(long count) {
         json.put("pending_proposals", count);
+        return this;
+    }
+
+    /**
+     * Sets the age of the oldest proposal of this term that has neither been applied nor failed; zero if there is none. A leader does not
+     * serve while that exceeds the parameter {@code proposal-timeout}.
+     */
+    public RaftReply setOldestWait(Duration age) {
+        json.put("oldest_wait_seconds", age.toMillis() / 1000.0);
+        return this;
+    }
+
+    /** Sets whether the member is in service. The default is {@link RaftLifecycle#RUNNING}. */
+    public RaftReply setLifecycle(RaftLifecycle lifecycle) {
+        json.put("lifecycle", lifecycle.name().toLowerCase(Locale.ROOT));
         return this;
     }
 

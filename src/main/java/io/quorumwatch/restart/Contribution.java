@@ -67,7 +67,7 @@ public record Contribution(
                                                 || member.signals().isTrue(Signal.HEARS_LEADER))
                                 ? Kind.VOTES
                                 : Kind.FAULTY;
-                    case STARTING, STALLED -> Kind.FAULTY;
+                    case STARTING, STOPPING, STALLED -> Kind.FAULTY;
                     case DOWN -> isGone(state, member, quorum, now) ? Kind.ABSENT : Kind.UNKNOWN;
                     case CUT_OFF -> new Providers(state, now).consensusWorks() ? Kind.ABSENT : Kind.WAITS;
                     case NO_LEADER -> Kind.WAITS;

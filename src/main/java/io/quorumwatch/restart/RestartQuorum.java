@@ -13,6 +13,7 @@ import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
 import io.quorumwatch.state.ReportedPeers;
+import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
 import io.quorumwatch.state.picture.Change;
@@ -332,6 +333,7 @@ final class RestartQuorum {
     private boolean participates(ObservedMember voter) {
         return voter.up()
                 && !voter.signals().isTrue(Signal.LEARNER)
+                && SelfReport.transition(voter) == null
                 && (role(voter) == MemberState.LEADER || role(voter) == MemberState.FOLLOWER);
     }
 

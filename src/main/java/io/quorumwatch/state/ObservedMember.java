@@ -126,7 +126,9 @@ public final class ObservedMember {
         if (latest == null || !up() || !before.up() || latest.restarted() || !links().equals(before.links())) {
             return false;
         }
-        if (TurnedAway.affects(this) || !ReportedPeers.areUnchanged(before.signals(), signals())) {
+        if (TurnedAway.affects(this)
+                || SelfReport.transition(this) != null
+                || !ReportedPeers.areUnchanged(before.signals(), signals())) {
             return false;
         }
         for (Signal signal : STRUCTURAL) {

@@ -55,6 +55,9 @@ final class ReadinessRules {
             boolean cutOff = new Symptoms(cluster, member, now).othersHaveLeader();
             return new Serving(cutOff ? Reason.CUT_OFF : Reason.NO_LEADER, history.detachedSince());
         }
+        if (member.signals().isTrue(SelfReport.ENTRIES_WAITING)) {
+            return new Serving(Reason.STALLED, null);
+        }
         for (CheckFailure failure : member.checkFailures()) {
             if (failure.meaning() == CheckFailure.Meaning.OUTAGE
                     && failure.isRepeated()

@@ -29,14 +29,29 @@ public final class ReportedPeers {
     }
 
     /** Whether a member's reply has an error. That explains whatever else the reply lacks, such as a leader or an index. */
-    public static boolean hasError(Catalogue catalogue, Signals reply) {
+    static boolean hasError(Catalogue catalogue, Signals reply) {
         return areRequired(catalogue) && reply.isTrue(Signal.UNREADY);
     }
 
-    /** Whether this member's last reply had an error, so that its missing links say nothing about the network. */
-    public static boolean hasFailed(ClusterState cluster, String name) {
+    /** Whether the member has failed, is starting or stopping, or is not in the group. Its lag and missing links are then no further fault. */
+    public static boolean isOutOfService(ClusterState cluster, String name) {
         ObservedMember member = cluster.member(name);
-        return member != null && hasError(cluster.plan().catalogue(), member.signals());
+        return member != null
+                && (hasError(cluster.plan().catalogue(), member.signals())
+                        || SelfReport.transition(member) != null
+                        || isUnlisted(cluster, member));
+    }
+
+    /** Whether the leader's voters omit a member that is no learner. A list without any known id proves nothing. */
+    public static boolean isUnlisted(ClusterState cluster, ObservedMember member) {
+        Membership membership = cluster.membership();
+        return areRequired(cluster.plan().catalogue())
+                && membership.listed()
+                && !membership.voters().isEmpty()
+                && membership.group().contains(member.name())
+                && !membership.voters().contains(member.name())
+                && member.identity() != null
+                && member.signals().isFalse(Signal.LEARNER);
     }
 
     /** Whether the member reports that it leads without hearing a majority, or that it hears no leader. */

@@ -50,7 +50,9 @@ public record Service(@Nullable Reason reason, @Nullable Instant since) {
         /** The only member in view reports an error. */
         MEMBER_UNHEALTHY(false),
         /** The only member in view has not caught up since it started. */
-        MEMBER_STARTING(false);
+        MEMBER_STARTING(false),
+        /** The only member in view is shutting down. */
+        MEMBER_STOPPING(false);
 
         private final boolean provesOutage;
 

@@ -70,11 +70,15 @@ final class ServiceEvidence {
         return best;
     }
 
-    /** A load balancer's own state is unknown, but the member that answered through it is evidence for the cluster. */
+    /**
+     * A load balancer's own state is unknown, but the member that answered through it is evidence for the cluster. So is a member that is
+     * starting or stopping, unless the agent speaks for that member alone.
+     */
     private boolean isSound(ObservedMember member) {
-        return member.loadBalanced()
-                ? !history(member).showsFault()
-                : history(member).isSound();
+        boolean witness = member.loadBalanced()
+                || (SelfReport.transition(member) != null
+                        && cluster.picture(now).ownMember() == null);
+        return witness ? !history(member).showsFault() : history(member).isSound();
     }
 
     private Proof proofThrough(ObservedMember member) {
@@ -246,6 +250,7 @@ final class ServiceEvidence {
             case STALLED, LAGGING -> Reason.MEMBER_STALLED;
             case UNHEALTHY -> Reason.MEMBER_UNHEALTHY;
             case STARTING -> Reason.MEMBER_STARTING;
+            case STOPPING -> Reason.MEMBER_STOPPING;
             default -> Reason.CANNOT_SEE;
         };
     }

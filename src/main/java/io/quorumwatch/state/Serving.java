@@ -42,13 +42,20 @@ public record Serving(@Nullable Reason reason, @Nullable Instant since) {
         /** It replicates the log without a vote, and rejects clients. */
         LEARNER,
         /** Nothing current is known about it. */
-        UNKNOWN;
+        UNKNOWN,
+        /** It says that it is shutting down. */
+        STOPPING;
 
         private final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
 
         /** Whether the fault lies with this member or its links, and neither with the cluster nor with a start. */
         public boolean isOwnFault() {
-            return this == DOWN || this == CUT_OFF || this == STALLED || this == LAGGING || this == UNHEALTHY;
+            return this == DOWN
+                    || this == CUT_OFF
+                    || this == STALLED
+                    || this == LAGGING
+                    || this == UNHEALTHY
+                    || this == STOPPING;
         }
 
         @Override

@@ -136,6 +136,9 @@ record ServingHistory(
     }
 
     private Serving evaluate(ClusterState cluster, Symptoms symptoms, Instant now) {
+        if (symptoms.transition() != null) {
+            return become(symptoms.transition(), now);
+        }
         if (symptoms.isOutsideGroup()) {
             return become(Reason.STARTING, now);
         }
@@ -168,6 +171,9 @@ record ServingHistory(
         }
         if (hasLasted(detachedSince, CLIENT_TIMEOUT, cluster, now)) {
             return new Serving(symptoms.othersHaveLeader() ? Reason.CUT_OFF : Reason.NO_LEADER, detachedSince);
+        }
+        if (detachedSince == null && symptoms.reportsStall()) {
+            return new Serving(Reason.STALLED, now);
         }
         if (detachedSince == null
                 && progress.late()

@@ -6,8 +6,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a leader that applies nothing while committed entries wait. Where the leader replies to a client only after it has applied the
- * entry, that is an outage, although every write still commits and the followers still advance.
+ * Finds a leader that applies nothing while committed entries wait, or that reports an overdue proposal. Where the leader replies to a client
+ * only after it has applied the entry, that is an outage, even if every write still commits and the followers still advance.
  */
 public final class StuckLeader {
 
@@ -31,6 +31,9 @@ public final class StuckLeader {
     private static boolean isStuck(ClusterState cluster, ObservedMember leader) {
         MemberReading last = leader.lastSuccess();
         ServingHistory history = cluster.servingHistory(leader.name());
+        if (SelfReport.hasOverdueProposal(cluster.plan(), leader)) {
+            return history.isAttached();
+        }
         // In some libraries the leader's own commit index stops with its state machine, so that of any member counts.
         return repliesToClients(cluster)
                 && last != null

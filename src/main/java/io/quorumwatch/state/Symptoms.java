@@ -204,6 +204,16 @@ final class Symptoms {
                 || (signals.isTrue(Signal.DEGRADED) && plan.timing(Condition.MEMBER_DEGRADED) != null);
     }
 
+    Serving.@Nullable Reason transition() {
+        return SelfReport.transition(member);
+    }
+
+    /** A follower's entries may wait for its leader. An agent that sees the group therefore compares indexes to find the member at fault. */
+    boolean reportsStall() {
+        return SelfReport.hasOverdueProposal(plan, member)
+                || (picture.ownMember() != null && signals.isTrue(SelfReport.ENTRIES_WAITING));
+    }
+
     boolean repliesWithError() {
         return ReportedPeers.hasError(plan.catalogue(), signals);
     }

@@ -11,8 +11,10 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -43,16 +45,33 @@ class RaftReplyHandlerVertxTest {
                 .setPendingProposals(2)
                 .setFinalizedRounds(4)
                 .setStartedAt(Instant.ofEpochMilli(1_700_000_000_900L))
+                .setLifecycle(RaftLifecycle.STOPPING)
+                .setOldestWait(Duration.ofMillis(1500))
                 .setError("disk full");
         JsonObject expected = new JsonObject("""
                 {"id": "n1", "role": "candidate", "term": 3, "leader": null, "peers": ["n2"], "voters": ["n1", "n2", "n3"],
                  "commit_index": 9, "applied_index": 8, "pending_proposals": 2, "finalized_rounds": 4, "started_at": 1700000000,
-                 "error": "disk full"}""");
+                 "lifecycle": "stopping", "oldest_wait_seconds": 1.5, "error": "disk full"}""");
 
         HttpProbe http = serve(vertx, RaftReplyHandler.create(() -> reply));
 
         assertThat(new JsonObject(http.get("/raft").body())).isEqualTo(expected);
         assertThat(Waiting.await(vertx.eventBus().request("n1", null)).body()).isEqualTo(expected);
+    }
+
+    @Test
+    void aBlockingSupplierRunsOffVertxAndDelaysNoOtherHandler(Vertx vertx) throws Exception {
+        CompletableFuture<RaftReply> locked = new CompletableFuture<>();
+        RaftReplyHandler.createBlocking(locked::join).register(vertx.eventBus(), "locked");
+        var waiting = vertx.eventBus().request("locked", null);
+        HttpProbe http = serve(
+                vertx,
+                RaftReplyHandler.createBlocking(
+                        () -> new RaftReply().setId(Thread.currentThread().getName())));
+
+        assertThat(http.get("/raft").body()).contains("quorumwatch-raft-reply");
+        locked.complete(new RaftReply().setTerm(1));
+        assertThat(Waiting.await(waiting).body()).isEqualTo(JsonObject.of("term", 1));
     }
 
     @Test

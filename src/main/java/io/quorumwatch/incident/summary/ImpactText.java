@@ -54,6 +54,7 @@ record ImpactText(Impact impact, ServiceNeeds.Kind needs) {
         return switch (reason) {
             case DOWN -> they + "down";
             case STARTING -> they + "still starting";
+            case STOPPING -> they + "shutting down";
             case CUT_OFF -> they + "out of contact with the leader";
             case NO_LEADER -> they + "without a leader";
             case STALLED -> they + "stuck and applying no new writes";

@@ -33,6 +33,7 @@ record Reply(JsonNode json) {
             new Field("peers", Reply::isListOfIds, "a list of ids"),
             new Field("voters", Reply::isListOfIds, "a list of ids"),
             new Field("error", JsonNode::isTextual, "a string"),
+            new Field("oldest_wait_seconds", JsonNode::isNumber, "a number of seconds"),
             count("term"),
             count("commit_index"),
             count("applied_index"),
@@ -66,18 +67,33 @@ record Reply(JsonNode json) {
         return lowerCase(json.path("role")).equals("leader");
     }
 
-    /** Returns a copy of a JSON object, with its role in lower case and its error shortened. An empty error becomes null. */
+    /** Returns a copy of a JSON object, with its words in lower case, its error shortened, and null for values that say nothing. */
     JsonNode normalized() {
         ObjectNode copy = ((ObjectNode) json).objectNode().setAll((ObjectNode) json);
         if (has("role")) {
             copy.put("role", lowerCase(json.get("role")));
         }
-        return copy.put("error", error());
+        if (json.path("voters").isEmpty()) {
+            copy.putNull("voters");
+        }
+        String error = error();
+        String lifecycle = lowerCase(json.path("lifecycle")).strip();
+        boolean inTransition = error == null && (lifecycle.equals("starting") || lifecycle.equals("stopping"));
+        if (inTransition && !has("leader")) {
+            // The leader's peers decide whether such a member is connected.
+            copy.remove("leader");
+        }
+        return copy.put("error", error).put("lifecycle", inTransition ? lifecycle : null);
     }
 
     @Nullable
     String id(String field) {
         return has(field) ? json.get(field).asText() : null;
+    }
+
+    /** {@code NaN} if the field is missing. */
+    double number(String field) {
+        return has(field) ? json.get(field).doubleValue() : Double.NaN;
     }
 
     Set<String> ids(String field) {

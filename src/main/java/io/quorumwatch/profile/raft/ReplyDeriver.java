@@ -9,15 +9,17 @@ import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.Look;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what {@code raft-reply.yaml} cannot express: a role in any letter case, the member's error, and the peers that are not configured. */
+/** Reads what {@code raft-reply.yaml} cannot express: a role in any letter case, the member's error, its progress, and unknown peers. */
 public final class ReplyDeriver implements Deriver {
 
     private final PeerCensus census;
+    private final Map<String, ApplyHistory> progress = new HashMap<>();
 
     public ReplyDeriver(ClusterConfig cluster) {
         census = new PeerCensus(
@@ -50,15 +52,22 @@ public final class ReplyDeriver implements Deriver {
     public MemberReading enrich(MemberReading reading, Look scrape, PageIndex page) {
         Signals.Builder signals = reading.signals().toBuilder();
         census.count(reading.member(), Reply.of(scrape), signals);
+        if (reading.restarted()) {
+            progress.remove(reading.member());
+        }
+        progress.computeIfAbsent(reading.member(), name -> new ApplyHistory())
+                .accept(Reply.of(scrape), reading.answeredAt(), signals);
         return reading.with(signals.build());
     }
 
     @Override
     public void keepOnly(Set<String> members) {
         census.configure(members);
+        progress.keySet().retainAll(members);
     }
 
-    /** The census has no timestamps. */
     @Override
-    public void startOver() {}
+    public void startOver() {
+        progress.clear();
+    }
 }

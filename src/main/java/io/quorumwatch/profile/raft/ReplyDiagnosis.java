@@ -11,8 +11,11 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.ReportedPeers;
+import io.quorumwatch.state.SelfReport;
+import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.StuckLeader;
 import io.quorumwatch.state.picture.Presence;
 import java.time.Instant;
@@ -24,8 +27,10 @@ import org.jspecify.annotations.Nullable;
 /** The faults that a member's own reply proves. Each member has at most one. */
 public final class ReplyDiagnosis implements Diagnosis {
 
-    /** These causes would blame the member's process, its address or the agent for what the reply explains. */
-    private static final Set<String> SUPERSEDED = Set.of(Cause.MEMBER_FROZEN, Cause.WRONG_URL);
+    private static final String OVERDUE = "proposals-overdue";
+
+    /** These causes would blame the member's process, its disk, its address or the agent for what the reply explains. */
+    private static final Set<String> SUPERSEDED = Set.of(Cause.MEMBER_FROZEN, Cause.WRONG_URL, "disk-stalled");
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
@@ -63,7 +68,19 @@ public final class ReplyDiagnosis implements Diagnosis {
             String error = String.valueOf(reply.complaint());
             return proven("member-error", member, "it reports: " + error, error);
         }
+        Serving.Reason transition = SelfReport.transition(observed);
+        if (transition != null) {
+            String cause = transition == Serving.Reason.STARTING ? "member-starting" : "member-stopping";
+            return proven(cause, member, "it reports that it is " + transition.word(), "");
+        }
+        if (ReportedPeers.isUnlisted(file.state(), observed)
+                && file.state().serving(member.name(), now).fails()) {
+            return proven("member-unlisted", member, "the leader does not list it as a voter", "");
+        }
         if (observed.equals(StuckLeader.of(file.state(), now))) {
+            if (SelfReport.hasOverdueProposal(file.plan(), observed)) {
+                return Optional.of(overdue(file.state(), member, now));
+            }
             return proven(
                     "leader-not-applying",
                     member,
@@ -75,6 +92,25 @@ public final class ReplyDiagnosis implements Diagnosis {
                         && !file.state().service(now).serves()
                 ? proven("own-member-cut-off", member, "it hears neither a leader nor a majority of the voters", "")
                 : Optional.empty();
+    }
+
+    /** A new leader helps only if the delay is this one's own, which a majority shows by applying entries. */
+    private static Hypothesis overdue(ClusterState state, MemberCase leader, Instant now) {
+        double applied = leader.history().observed().signals().get(Signal.APPLIED_INDEX);
+        long applying = state.members().stream()
+                .filter(each -> state.membership().voters().contains(each.name())
+                        && state.serving(each.name(), now).serves())
+                .map(ObservedMember::signals)
+                .filter(reply -> !reply.isTrue(SelfReport.ENTRIES_WAITING))
+                .filter(reply -> reply.isTrue(ApplyHistory.APPLYING) || reply.get(Signal.APPLIED_INDEX) > applied)
+                .count();
+        return Hypothesis.proven(
+                OVERDUE,
+                leader.name(),
+                List.of(Fact.observed(
+                        () -> leader.name() + ": it leads, and a proposal has waited longer than proposal-timeout")),
+                () -> Step.of(OVERDUE, leader)
+                        .with("majority_applies", applying >= state.membership().majority()));
     }
 
     /** Over HTTP, any other bad response is more likely that of a wrong URL. */

@@ -33,7 +33,7 @@ final class BondMissing implements Rule {
                     picture.presence(member.name()),
                     picture.links(),
                     unseen,
-                    name -> !ReportedPeers.hasFailed(view.state(), name),
+                    name -> !ReportedPeers.isOutOfService(view.state(), name),
                     findings);
         }
     }

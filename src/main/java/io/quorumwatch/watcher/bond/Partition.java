@@ -37,11 +37,11 @@ final class Partition implements Rule {
         UnseenLinks unseen = new UnseenLinks(picture, view.allLooked(), now);
         LinkGraph links = picture.links();
         boolean lacking = view.count(member -> settled.settled(member, now)
-                        && !ReportedPeers.hasFailed(view.state(), member.name())
+                        && !ReportedPeers.isOutOfService(view.state(), member.name())
                         && links.lacks(
                                         member.name(),
                                         peer -> !settled.stillBonds(view, peer, now)
-                                                && !ReportedPeers.hasFailed(view.state(), peer))
+                                                && !ReportedPeers.isOutOfService(view.state(), peer))
                                 > 0)
                 > 0;
         Supplier<Map<String, Object>> evidence = () -> evidence(links);

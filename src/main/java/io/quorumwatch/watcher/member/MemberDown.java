@@ -9,12 +9,17 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.SelfReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Supplier;
 
-/** True for a member after {@link Limit#FAILED_SCRAPES} consecutive failed scrapes. Once it fires, occasional responses do not resolve it. */
+/**
+ * True for a member after {@link Limit#FAILED_SCRAPES} consecutive failed scrapes, or after it has said for ten seconds that it is starting
+ * or stopping. Once it fires, occasional responses do not resolve it.
+ */
 final class MemberDown implements ScrapedMemberRule {
 
     /** A watcher that starts together with its cluster gives members time to come up before it calls one down. */
@@ -39,6 +44,14 @@ final class MemberDown implements ScrapedMemberRule {
             findings.reportUnsettled(MEMBER_DOWN, member.name(), since, evidence);
         } else if (!member.seen(now)) {
             findings.reportUnknown(MEMBER_DOWN, member.name(), UnknownReason.STALE, evidence);
+        } else if (SelfReport.transition(member.observed()) != null) {
+            Instant began = Objects.requireNonNullElse(
+                    view.state().serving(member.name(), now).since(), now);
+            if (now.isBefore(began.plus(FIRST_ANSWER))) {
+                findings.reportUnsettled(MEMBER_DOWN, member.name(), began, evidence);
+            } else {
+                findings.reportTrue(MEMBER_DOWN, member.name(), began, evidence);
+            }
         } else {
             findings.reportFalse(MEMBER_DOWN, member.name(), evidence);
         }

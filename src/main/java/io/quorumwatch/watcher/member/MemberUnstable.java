@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.Serving.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,6 +83,8 @@ final class MemberUnstable implements ScrapedMemberRule {
             Reason current = view.state().serving(member.name(), now).reason();
             // Readiness waits for a second scrape, which a long interval may never bring.
             current = current == null && member.signals().isTrue(Signal.UNREADY) ? Reason.UNHEALTHY : current;
+            // A shutdown, the stop and the next start are one absence.
+            current = SelfReport.transition(member.observed()) != null ? Reason.DOWN : current;
             boolean fails = current != null && (current.isOwnFault() || current == Reason.STARTING);
             current = fails && !view.state().membership().removed().contains(member.name()) ? current : null;
             failures += reason == null && current != null ? 1 : 0;

@@ -11,6 +11,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.watcher.rule.MemberRule;
 import java.time.Duration;
 import java.time.Instant;
@@ -72,7 +73,9 @@ final class ApplyStalled implements MemberRule {
         double applied = reading.signals().get(Signal.APPLIED_INDEX);
         boolean defragmenting = reading.signals().isTrue(Signal.DEFRAGMENTING);
         Backlog known = backlogs.get(member.name());
-        if (reading.restarted() || !(applied < reading.signals().get(Signal.COMMIT_INDEX))) {
+        if (reading.restarted()
+                || SelfReport.transition(member.observed()) != null
+                || !(applied < reading.signals().get(Signal.COMMIT_INDEX))) {
             backlogs.remove(member.name());
         } else if (known == null || known.applied() != applied || known.defragmenting() != defragmenting) {
             backlogs.put(member.name(), new Backlog(applied, defragmenting, reading.answeredAt()));

@@ -59,7 +59,7 @@ final class CatchUpStuck implements MemberRule {
         if (leader == null
                 || leader == member
                 || Double.isNaN(leaderCommits)
-                || ReportedPeers.hasError(view.plan().catalogue(), reading.signals())) {
+                || ReportedPeers.isOutOfService(view.state(), name)) {
             stuckSince.remove(name);
             return;
         }

@@ -51,10 +51,10 @@ final class Falls {
         last.keySet().retainAll(members);
     }
 
-    void read(MemberReading reading, Signal committed) {
+    void read(MemberReading reading, Signal committed, boolean mayRestart) {
         String member = reading.member();
         double index = reading.signals().get(committed);
-        if (reading.restarted()) {
+        if (reading.restarted() || mayRestart) {
             last.remove(member);
             falls.remove(member);
         }

@@ -13,6 +13,8 @@ import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.state.ReportedPeers;
+import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.picture.Claim;
 import io.quorumwatch.watcher.raft.Falls.Fall;
 import io.quorumwatch.watcher.rule.Rule;
@@ -101,8 +103,15 @@ final class HistoryRewritten implements Rule {
         if (!reading.seen()) {
             return;
         }
+        // A reply without an index or a start time can hide a restart, after which the commit index begins at 0.
+        boolean mayRestart = SelfReport.transition(member.observed()) != null
+                || (ReportedPeers.areRequired(plan.catalogue())
+                        && !reading.signals().has(Signal.COMMIT_INDEX));
         // A former leader discards the entries that it could not commit, which loses nothing.
-        falls.read(reading, plan.catalogue().has("uncommitted-index") ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
+        falls.read(
+                reading,
+                plan.catalogue().has("uncommitted-index") ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX,
+                mayRestart);
         MemberView leader = view.singleLeader(reading.answeredAt());
         if (leader == null || !leader.name().equals(leading)) {
             leading = leader == null ? null : leader.name();

@@ -128,7 +128,10 @@ final class MemberLagging implements MemberRule {
         MemberView leader = view.singleLeader(reading.answeredAt());
         double index = reading.signals().get(Signal.COMMIT_INDEX);
         double proven = reading.signals().get(Signals.PROVEN_LAG);
-        if (leader == null || leader == member || (Double.isNaN(index) && Double.isNaN(proven))) {
+        if (leader == null
+                || leader == member
+                || ReportedPeers.isOutOfService(view.state(), member.name())
+                || (Double.isNaN(index) && Double.isNaN(proven))) {
             figuresChanged |= lags.remove(member.name()) != null;
             return;
         }

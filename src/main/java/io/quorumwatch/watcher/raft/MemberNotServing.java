@@ -10,6 +10,8 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.ReportedPeers;
+import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
 import io.quorumwatch.watcher.rule.MemberRule;
@@ -39,7 +41,8 @@ final class MemberNotServing implements MemberRule {
                                 .orElse(null))
                 .get();
         Stability stability = view.state().stability(member.name());
-        if (member.learns()) {
+        if ((member.learns() && !ReportedPeers.isUnlisted(view.state(), member.observed()))
+                || SelfReport.transition(member.observed()) != null) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
         } else if (member.seen(now)
                 && !member.claim().reportsRole()

@@ -54,4 +54,5 @@
 "maybe_removed": it may have been removed
 "parameter": a parameter is the only evidence
 "says": the member reports a reason
+"majority_applies: true": a majority of the voters still applies entries
 "votes: 2": there are two voters

@@ -15,6 +15,8 @@ parameters:
   election-timeout: {type: duration, default: 2s}
   # How long a silent peer stays among the peers of a reply.
   peer-timeout: {type: duration, default: 6s}
+  # How long a leader's oldest proposal may wait; 5s if it is not set.
+  proposal-timeout: {type: duration}
   # The number of voters, if not all of them are configured.
   committee-size: {type: number}
   # Rounds are watched only with a period.
@@ -23,11 +25,11 @@ parameters:
 
 identity: [{request: status, field: /id}]
 signals:
-  # The deriver has put the role in lower case, and made an empty error null.
+  # The deriver has put words in lower case. An empty error is null, and so is the lifecycle of a member that is running.
   leads:
     - {request: status, field: /role, equals: leader}
-    # A member that has failed may have no role to report, and does not lead then.
-    - {request: status, query: "error && `0`"}
+    # A member that has failed or is not running may have no role to report, and does not lead then.
+    - {request: status, query: "(error || lifecycle) && `0`"}
   learner: [{request: status, field: /role, equals: [learner, listener]}]
   unready: [{request: status, field: /error, how: present}]
   in-group: [{request: status, equals: 200}]
@@ -43,6 +45,9 @@ signals:
   # A deposed leader may keep proposals that nobody will commit.
   proposals-pending: [{request: status, field: /pending_proposals, only-when-leading: true}]
   rounds-finalized: [{request: status, field: /finalized_rounds}]
+  reply-starting: [{request: status, field: /lifecycle, equals: starting, by-one-member: true}]
+  reply-stopping: [{request: status, field: /lifecycle, equals: stopping, by-one-member: true}]
+  reply-oldest-wait-seconds: [{request: status, field: /oldest_wait_seconds, by-one-member: true}]
 peers:
   - request: status
     list: {query: "peers[].{id: @, connected: `true`}"}

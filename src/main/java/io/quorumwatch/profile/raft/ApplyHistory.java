@@ -1,0 +1,51 @@
+package io.quorumwatch.profile.raft;
+
+import io.quorumwatch.bus.Signals;
+import io.quorumwatch.state.SelfReport;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Whether one process applies the entries in its log. Some libraries stop the commit index together with the state machine, so the end of
+ * the log shows what waits. Not thread-safe.
+ */
+final class ApplyHistory {
+
+    /** The signal of a member whose applied index has risen within {@link #MAX_WAIT}. */
+    static final String APPLYING = "applying";
+
+    private static final Duration MAX_WAIT = Duration.ofSeconds(5);
+
+    private double applied = Double.NaN;
+    private Instant appliedAt = Instant.MIN;
+    private boolean led;
+    private @Nullable String leader;
+    private @Nullable Instant waitingSince;
+
+    /** Where its log ended when it stopped leading. Nobody may ever commit those proposals. */
+    private double endAsLeader = Double.NaN;
+
+    /** Records a reply, and adds {@link #APPLYING} and {@link SelfReport#ENTRIES_WAITING} to its signals. */
+    void accept(Reply reply, Instant now, Signals.Builder signals) {
+        double index = reply.number(reply.has("applied_index") ? "applied_index" : "commit_index");
+        double end =
+                reply.number("commit_index") + (reply.has("pending_proposals") ? reply.number("pending_proposals") : 0);
+        endAsLeader = led || end == endAsLeader ? end : Double.NaN;
+        appliedAt = index > applied ? now : appliedAt;
+        String follows = reply.leads() ? null : reply.id("leader");
+        boolean continues = index == applied && follows != null && follows.equals(leader);
+        waitingSince = Instants.since(continues ? waitingSince : null, index < end && end != endAsLeader, now);
+        applied = index;
+        led = reply.leads();
+        leader = follows;
+
+        if (now.isBefore(appliedAt.plus(MAX_WAIT))) {
+            signals.set(APPLYING, 1);
+        }
+        if (waitingSince != null && !now.isBefore(waitingSince.plus(MAX_WAIT))) {
+            signals.set(SelfReport.ENTRIES_WAITING, 1);
+        }
+    }
+}
