@@ -53,6 +53,8 @@
     <japicmp.version>0.27.0</japicmp.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <ratis.version>3.2.2</ratis.version>
+    <jraft.version>1.4.1</jraft.version>
+    <bolt.version>1.6.12</bolt.version>
     <jazzer.version>0.30.0</jazzer.version>
     <exec-plugin.version>3.6.4</exec-plugin.version>
     <jmh.version>1.37</jmh.version>
@@ -328,6 +330,30 @@
       <artifactId>ratis-grpc</artifactId>
       <version>${ratis.version}</version>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.alipay.sofa</groupId>
+      <artifactId>jraft-core</artifactId>
+      <version>${jraft.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.alipay.sofa</groupId>
+      <artifactId>bolt</artifactId>
+      <version>${bolt.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.assertj</groupId>

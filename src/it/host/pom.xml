@@ -41,6 +41,25 @@
       <version>@ratis.version@</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- Provided, so that example.Host runs without the protobuf of SOFAJRaft. -->
+    <dependency>
+      <groupId>com.alipay.sofa</groupId>
+      <artifactId>jraft-core</artifactId>
+      <version>@jraft.version@</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion><groupId>io.netty</groupId><artifactId>netty-all</artifactId></exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-transport-classes-epoll</artifactId>
+      <version>@netty.version@</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
@@ -75,6 +94,24 @@
                 <argument>-cp</argument>
                 <classpath/>
                 <argument>example.Host</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
+            <id>jraft</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <timeout>600000</timeout>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-cp</argument>
+                <classpath/>
+                <argument>example.JraftGroupCheck</argument>
               </arguments>
             </configuration>
           </execution>

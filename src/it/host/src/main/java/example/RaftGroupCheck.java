@@ -2,30 +2,23 @@ package example;
 
 import io.quorumwatch.bus.HealthStatus;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Follows three Apache Ratis processes through routine work and five faults. Each process has an agent for its own readiness, and an agent
  * outside them notifies. That agent is replaced between faults, so that the check need not wait for its recovery periods.
  */
-final class RaftGroupCheck {
+final class RaftGroupCheck extends GroupCheck<RatisProcesses> {
 
-    private static final int PATIENCE_SECONDS = 180;
-
-    private final RaftProcesses group;
-    private final long startedAt = System.nanoTime();
-
-    private RaftGroupCheck(RaftProcesses group) {
-        this.group = group;
+    private RaftGroupCheck(RatisProcesses group) {
+        super(group);
     }
 
     /** Most of the time is spent waiting for notifications, so two groups run side by side. */
     static void run() throws Exception {
         System.setProperty("org.slf4j.simpleLogger.log.org.apache.ratis", "off");
-        try (RaftProcesses first = new RaftProcesses(6000);
-                RaftProcesses second = new RaftProcesses(7000)) {
+        try (RatisProcesses first = new RatisProcesses(6000);
+                RatisProcesses second = new RatisProcesses(7000)) {
             FutureTask<Void> leaderFaults = new FutureTask<>(() -> {
                 RaftGroupCheck check = new RaftGroupCheck(second);
                 check.start(RaftMember.FOUNDERS);
@@ -112,67 +105,9 @@ final class RaftGroupCheck {
         }
     }
 
-    private NotifyingAgent watch(String absenceGrace) throws Exception {
-        NotifyingAgent agent = new NotifyingAgent(group, absenceGrace);
-        await("a new agent is ready", agent::seesNoFault);
-        return agent;
-    }
-
-    private void start(List<String> members) throws Exception {
-        for (String member : members) {
-            group.start(member);
-        }
-        await("ready after a start: " + members, () -> areReady(members));
-    }
-
-    private boolean areReady(List<String> members) {
-        return members.stream().allMatch(member -> group.health(member) == 200);
-    }
-
-    private String leader() throws Exception {
-        awaitWrites();
-        return group.leader();
-    }
-
-    private static List<String> except(String member) {
-        return RaftMember.FOUNDERS.stream().filter(name -> !name.equals(member)).toList();
-    }
-
-    private void awaitWrites() throws Exception {
+    @Override
+    void awaitWrites() throws Exception {
         long before = group.writes.get();
         await("writes succeed", () -> group.writes.get() > before + 1);
-    }
-
-    private void awaitScrapes(NotifyingAgent agent, int rounds) throws Exception {
-        int until = agent.scrapes.get() + rounds * RaftMember.FOUNDERS.size();
-        await(rounds + " rounds of scrapes", () -> agent.scrapes.get() >= until);
-    }
-
-    private void awaitOneMessage(NotifyingAgent agent, String part) throws Exception {
-        try {
-            await(part, () -> agent.messages.stream().anyMatch(text -> text.contains(part)));
-        } finally {
-            System.out.println("Messages: " + agent.messages);
-        }
-        expect(agent.messages.stream().filter(text -> text.contains(part)).count() == 1, "one message with " + part);
-    }
-
-    private void await(String what, Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-        while (!condition.call()) {
-            expect(System.nanoTime() < deadline, what);
-            TimeUnit.MILLISECONDS.sleep(100);
-        }
-        System.out.println(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedAt) + " s: " + what);
-    }
-
-    private static void expectMessages(NotifyingAgent agent, int count) {
-        expect(agent.messages.size() == count, count + " messages, but got " + agent.messages);
-    }
-
-    private static void expect(boolean condition, String description) {
-        if (!condition) {
-            throw new AssertionError("Expected: " + description);
-        }
     }
 }

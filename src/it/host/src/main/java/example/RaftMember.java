@@ -39,7 +39,8 @@ public final class RaftMember {
             int firstPort = Integer.parseInt(arguments[1]);
             Log log = new Log();
             RaftServer server = start(name, firstPort, Path.of(arguments[2]), log);
-            RaftAdapter.serve(Vertx.vertx(), server.getDivision(GROUP), HOST, httpPort(name, firstPort))
+            RaftServer.Division member = server.getDivision(GROUP);
+            RaftRoutes.serve(Vertx.vertx(), name, () -> RaftAdapter.reply(member), HOST, httpPort(name, firstPort))
                     .await();
             while (System.in.read() >= 0) {
                 log.gate = new CompletableFuture<>();
@@ -86,7 +87,7 @@ public final class RaftMember {
                 .toList();
     }
 
-    private static int raftPort(String name, int firstPort) {
+    static int raftPort(String name, int firstPort) {
         return firstPort + 2 * (Integer.parseInt(name.substring(1)) - 1);
     }
 

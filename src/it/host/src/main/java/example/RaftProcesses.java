@@ -10,42 +10,25 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
-import org.apache.ratis.client.RaftClient;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.retry.RetryPolicies;
-import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.TimeDuration;
 
-/** Three {@link RaftMember} processes with real sockets, and a client that writes to them. */
-final class RaftProcesses implements AutoCloseable {
+/** The processes of a Raft group, with real sockets. */
+class RaftProcesses implements AutoCloseable {
 
     private static final int PORTS = 8;
 
-    /** How many writes have succeeded. */
-    final AtomicLong writes = new AtomicLong();
-
-    private final Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "raft");
-    private final int firstPort;
+    final Path directory = Files.createTempDirectory(Files.createDirectories(Path.of("target")), "raft");
+    final int firstPort;
+    private final Class<?> program;
     private final Map<String, Process> processes = new HashMap<>();
-    private final List<RaftServer> newcomers = new ArrayList<>();
-    private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
-    private final RaftClient client;
 
     /** Takes its ports from the thousand that begin at {@code lowestPort}. */
-    RaftProcesses(int lowestPort) throws IOException {
+    RaftProcesses(Class<?> program, int lowestPort) throws IOException {
         firstPort = freePorts(lowestPort);
-        client = newClient();
+        this.program = program;
     }
 
     /** Below the range of outgoing connections, which could take the port of a member while it restarts. */
@@ -70,15 +53,6 @@ final class RaftProcesses implements AutoCloseable {
         }
     }
 
-    private RaftClient newClient() {
-        return RaftClient.newBuilder()
-                .setProperties(new RaftProperties())
-                .setRaftGroup(RaftGroup.valueOf(RaftMember.GROUP, RaftMember.peers(RaftMember.FOUNDERS, firstPort)))
-                .setRetryPolicy(RetryPolicies.retryUpToMaximumCountWithFixedSleep(
-                        300, TimeDuration.valueOf(200, TimeUnit.MILLISECONDS)))
-                .build();
-    }
-
     void start(String name) throws IOException {
         processes.put(
                 name,
@@ -92,9 +66,12 @@ final class RaftProcesses implements AutoCloseable {
                                 "-XX:-BytecodeVerificationRemote",
                                 "-Dquorumwatch.skip-warm-up=true",
                                 "-Dorg.slf4j.simpleLogger.log.org.apache.ratis=error",
+                                // SOFAJRaft leaves logs and a native library in these.
+                                "-Duser.home=" + directory.toAbsolutePath(),
+                                "-Djava.io.tmpdir=" + directory.toAbsolutePath(),
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                RaftMember.class.getName(),
+                                program.getName(),
                                 name,
                                 String.valueOf(firstPort),
                                 directory.toString())
@@ -108,41 +85,23 @@ final class RaftProcesses implements AutoCloseable {
         processes.remove(name).destroyForcibly().onExit().join();
     }
 
-    void blockStateMachine(String name) throws IOException {
-        processes.get(name).getOutputStream().write(1);
+    void send(String name, int command) throws IOException {
+        processes.get(name).getOutputStream().write(command);
         processes.get(name).getOutputStream().flush();
-    }
-
-    /** Adds a voter through the library's own API. It runs in this process, and has no reply. */
-    void addVoter(String name) throws IOException {
-        newcomers.add(RaftMember.startNewcomer(name, firstPort, directory));
-        List<String> voters = new ArrayList<>(RaftMember.FOUNDERS);
-        voters.add(name);
-        try (RaftClient admin = newClient()) {
-            admin.admin().setConfiguration(RaftMember.peers(voters, firstPort));
-        }
-    }
-
-    void startWriting() {
-        var unused = writer.scheduleWithFixedDelay(this::write, 0, 200, TimeUnit.MILLISECONDS);
-    }
-
-    private void write() {
-        try {
-            writes.addAndGet(client.io().send(Message.valueOf("order")).isSuccess() ? 1 : 0);
-        } catch (IOException failed) {
-            System.out.println("A write failed: " + failed.getClass().getSimpleName());
-        }
     }
 
     String address(String name) {
         return RaftMember.HOST + ":" + RaftMember.httpPort(name, firstPort);
     }
 
+    JsonObject reply(String name) throws IOException {
+        return get("http://" + address(name) + "/raft");
+    }
+
     /** The running member that says that it leads; null if none does. */
     String leader() throws IOException {
         for (String name : processes.keySet()) {
-            if ("leader".equals(get("http://" + address(name) + "/raft").getString("role"))) {
+            if ("leader".equals(reply(name).getString("role"))) {
                 return name;
             }
         }
@@ -174,11 +133,7 @@ final class RaftProcesses implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        writer.shutdownNow();
+
         List.copyOf(processes.keySet()).forEach(this::kill);
-        client.close();
-        for (RaftServer newcomer : newcomers) {
-            newcomer.close();
-        }
     }
 }
