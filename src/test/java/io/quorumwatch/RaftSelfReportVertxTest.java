@@ -214,6 +214,22 @@ class RaftSelfReportVertxTest {
         assertThat(world.advice("n2").getMap()).containsEntry("safe", false).containsEntry("voters", 4);
     }
 
+    @Test
+    void aLearnerThatStopsWasNotRemoved() throws Exception {
+        world.member("n1", () -> leader("n2", "n3", "n4"));
+        Stream.of("n2", "n3").forEach(name -> world.member(name, this::follower));
+        world.member("n4", () -> follower().put("role", "learner"));
+        world.watch("n1", "n2", "n3", "n4");
+        world.run(5);
+        world.member("n4", () -> JsonObject.of("lifecycle", "stopping"));
+        world.run(5);
+        world.stop("n4");
+        world.run(5);
+
+        assertThat(new JsonObject(world.get("/api/v1/clusters/orders")).getJsonArray("removed"))
+                .isEmpty();
+    }
+
     private void dropFromTheGroup(String... names) {
         JsonObject alone = world.writing(reply("follower", null));
         Stream.of(names).forEach(name -> world.member(name, () -> alone));

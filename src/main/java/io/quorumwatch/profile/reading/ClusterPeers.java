@@ -163,6 +163,10 @@ final class ClusterPeers {
         if (profile.catalogue().topology() != Topology.MESH && Double.isNaN(signals.get(Signal.FOLLOWERS))) {
             signals.set(Signal.FOLLOWERS, signals.get(Signal.BONDS));
         }
+        if (ReportedPeers.areRequired(profile.catalogue()) && Double.isNaN(signals.get(Signal.LEARNER))) {
+            // A learner that has failed or is stopping may report no role, and is still a learner.
+            signals.set(Signal.LEARNER, member.signals.get(Signal.LEARNER));
+        }
         member.scraped(signals.build(), now);
         member.report = PeerReport.of(
                 profile.json().peers(), rows, scrape, page, member.signals.isTrue(Signal.LEADS), member.tookOver);
