@@ -23,13 +23,17 @@ record PlanFacts(Survey survey, Data data) {
         boolean losesWrites =
                 loss != Loss.REPLACE && !survey.where(Member::lost).isEmpty();
         if (loss == Loss.NO_SURVIVOR) {
-            facts.add(backup(cluster));
+            facts.add(backup(cluster) + " A backup lacks every write since it was taken.");
         } else if (loss != Loss.REPLACE) {
             survey.survivors().forEach(member -> position(member).ifPresent(facts::add));
         }
         if (losesWrites && loss != Loss.NO_SURVIVOR) {
             facts.add(
                     gap() + " More may be lost, because members can acknowledge writes after the agent's last scrape.");
+            if (mayLagBehindLost()) {
+                facts.add("A backup may have writes that no survivor has, so check that before you begin. "
+                        + backup(cluster));
+            }
         }
         for (Member member : survey.where(Member::lost)) {
             if (member.sight() == Sight.EMPTY) {
@@ -120,6 +124,13 @@ record PlanFacts(Survey survey, Data data) {
                 + kept.get().name() + ".";
     }
 
+    /** Whether a lost member was seen ahead of the survivors, or the agent lacks the positions to compare them. */
+    private boolean mayLagBehindLost() {
+        Optional<Member> lost = furthest(survey.where(Member::lost));
+        Optional<Member> kept = furthest(survey.survivors());
+        return lost.isEmpty() || kept.isEmpty() || lastPosition(lost.get()) > lastPosition(kept.get());
+    }
+
     private static Optional<Member> furthest(List<Member> members) {
         return members.stream()
                 .filter(member -> member.known().position() != null)
@@ -139,7 +150,7 @@ record PlanFacts(Survey survey, Data data) {
                 .max(Comparator.naturalOrder())
                 .map(at -> "The newest backup is "
                         + survey.age(at) + " old, from "
-                        + Survey.time(at) + ". It lacks every later write.")
-                .orElse("The agent knows of no backup. A backup lacks every write since it was taken.");
+                        + Survey.time(at) + ", as far as the agent knows.")
+                .orElse("The agent knows of no backup.");
     }
 }

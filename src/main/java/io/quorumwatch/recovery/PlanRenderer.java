@@ -2,6 +2,7 @@ package io.quorumwatch.recovery;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Group;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Step;
@@ -28,7 +29,9 @@ final class PlanRenderer {
 
     /** A profile that is older than these placeholders may have values with the same names. */
     private static final List<String> OVERRIDABLE =
-            List.of("voters", "position", "highest-position", "highest-survivor");
+            List.of("members", "voters", "position", "highest-position", "highest-survivor");
+
+    private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     private final ClusterState state;
     private final RecoveryBook book;
@@ -99,10 +102,19 @@ final class PlanRenderer {
         return step.members() == null ? List.of() : Survey.names(members);
     }
 
-    private static boolean holds(String condition, Member member) {
-        return condition.equals(Step.LISTED)
-                ? member.isListed()
-                : !member.intact() && member.signals().isTrue(condition);
+    private boolean holds(String condition, Member member) {
+        return switch (condition) {
+            case Step.LISTED -> member.isListed();
+            case Step.SOURCE_HAS_ALL -> sourceHasAll();
+            default -> !member.intact() && member.signals().isTrue(condition);
+        };
+    }
+
+    private boolean sourceHasAll() {
+        long position = Objects.requireNonNullElse(source.position(), 0L);
+        return Survey.areComparable(survey.survivors(), book.data())
+                && survey.survivors().stream().allMatch(member -> holds(Signal.IN_GROUP.word(), member))
+                && members(Group.OTHERS, source).stream().allMatch(other -> other.highestPosition() <= position);
     }
 
     private List<Member> members(@Nullable Group group, Member current) {
@@ -189,9 +201,9 @@ final class PlanRenderer {
             case "source" -> source.name();
             case "lost" -> Prose.list(Survey.names(survey.where(Member::lost)));
             case "survivors" -> Prose.list(Survey.names(survey.survivors()));
+            case "members" -> Prose.list(Survey.names(survey.where(each -> each.survives() || each.lost())));
             case "cluster" -> state.plan().watched();
-            case "name" ->
-                book.data().opaqueIdentity() && Objects.equals(known.name(), known.identity()) ? null : known.name();
+            case "name" -> isNamedById(known) ? null : known.name();
             case "id" -> known.id() != null || !book.data().identityIsId() ? known.id() : known.identity();
             case "address" -> member.survives() && member.address() != null ? member.address() : known.address();
             case "position" -> String.valueOf(member.highestPosition());
@@ -207,6 +219,16 @@ final class PlanRenderer {
                         ? book.values().get(name)
                         : state.plan().text().render("{" + name + "}", null);
         };
+    }
+
+    /** Consul and Nomad list a server whose name they have forgotten by its id, a UUID. */
+    private boolean isNamedById(Entry known) {
+        if (book.data().opaqueIdentity()) {
+            return Objects.equals(known.name(), known.identity());
+        }
+        return !book.data().identityIsId()
+                && known.id() == null
+                && UUID.matcher(String.valueOf(known.name())).matches();
     }
 
     /** For example, {@code ADDRESS_M2}. Names that differ only in punctuation get different variables. */

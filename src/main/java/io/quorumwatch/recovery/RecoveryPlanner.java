@@ -9,6 +9,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.recovery.RecoveryAdvice.Refusal;
 import io.quorumwatch.recovery.Survey.Member;
+import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,7 +45,11 @@ public final class RecoveryPlanner {
      * @param known from {@link LastKnownMembers#next} for this state. It must have every member that the request names
      */
     public static RecoveryAdvice advise(
-            ClusterSnapshot cluster, @Nullable LastKnownMembers known, RecoveryRequest request, Instant now) {
+            ClusterSnapshot cluster,
+            @Nullable LastKnownMembers known,
+            RecoveryRequest request,
+            DcsHealth dcs,
+            Instant now) {
         // The plans do not fit members that keep their data elsewhere, as Vault can.
         if (known == null
                 || cluster.state().topology()
@@ -56,7 +61,7 @@ public final class RecoveryPlanner {
                     "The agent has no current scrape of every member. That ends within seconds of its start. If it lasts,"
                             + " `quorumwatch status` shows what keeps the agent from scraping.");
         }
-        return new RecoveryPlanner(cluster, known, request, now).advise();
+        return new RecoveryPlanner(cluster, known, request, now).advise(dcs);
     }
 
     /** The listed members that do not respond, or respond without the cluster's data. That does not make them lost. */
@@ -82,12 +87,12 @@ public final class RecoveryPlanner {
                 + " has no plan for this case. Copy the data that is left, and follow the system's own documentation.");
     }
 
-    private RecoveryAdvice advise() {
+    private RecoveryAdvice advise(DcsHealth dcs) {
         if (request.lostDcs() && !book.plans().containsKey(Loss.LOST_DCS)) {
             return noPlan(cluster);
         }
         boolean led = isLed();
-        boolean dcsDown = cluster.table()
+        boolean dcsUnreachable = cluster.table()
                 .verdicts()
                 .anyMatch(verdict -> verdict.condition().equals(DCS_UNREACHABLE)
                         && verdict.state() != VerdictState.OK
@@ -95,7 +100,8 @@ public final class RecoveryPlanner {
                         && survey.survivors().stream()
                                 .anyMatch(member -> member.name().equals(verdict.subject())));
         Plan plan = book.plans().get(loss(led));
-        return new Refusals(survey, request, led, dcsDown)
+        String name = DcsHealth.nameIn(cluster.state().plan());
+        return new Refusals(survey, request, led, dcsUnreachable, name != null && dcs.isDown(name) ? name : null)
                 .first()
                 .map(refusal -> refusal.reason() == Refusal.MAJORITY_SURVIVES && plan != null
                         ? refusal.withLinks(plan.links())

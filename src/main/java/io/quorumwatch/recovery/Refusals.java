@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the first reason why following a plan could destroy data that is still there. Each refusal says what would end it. */
 final class Refusals {
@@ -20,13 +21,17 @@ final class Refusals {
     private final Survey survey;
     private final RecoveryRequest request;
     private final boolean led;
-    private final boolean dcsDown;
+    private final boolean dcsUnreachable;
 
-    Refusals(Survey survey, RecoveryRequest request, boolean led, boolean dcsDown) {
+    /** The name of the DCS, if the agent watches it and it is proven not to serve. The members report that late. */
+    private final @Nullable String failedDcs;
+
+    Refusals(Survey survey, RecoveryRequest request, boolean led, boolean dcsUnreachable, @Nullable String failedDcs) {
         this.survey = survey;
         this.request = request;
         this.led = led;
-        this.dcsDown = dcsDown;
+        this.dcsUnreachable = dcsUnreachable;
+        this.failedDcs = failedDcs;
     }
 
     Optional<RecoveryAdvice> first() {
@@ -143,13 +148,18 @@ final class Refusals {
     private Optional<RecoveryAdvice> dcs() {
         if (request.lostDcs()) {
             return when(
-                    !dcsDown,
+                    !dcsUnreachable,
                     Refusal.DCS_WORKS,
                     "No member reports that its DCS is unreachable. Leave out --lost-dcs if the DCS works."
                             + " Otherwise keep a survivor running, where the agent notices the loss after 20 s.");
         }
+        if (failedDcs != null && !survey.survivors().isEmpty()) {
+            return Optional.of(Refusal.DCS_DOWN.because(
+                    "The DCS is down. Repair it first, and stop no member; `quorumwatch explain " + failedDcs
+                            + "` says how. If all its data is gone for good, add --lost-dcs."));
+        }
         return when(
-                dcsDown,
+                dcsUnreachable,
                 Refusal.DCS_DOWN,
                 "The DCS is unreachable. Repair it first, and stop no member. If its data is gone for good, add --lost-dcs.");
     }

@@ -7,6 +7,7 @@ import io.quorumwatch.recovery.LastKnownMembers;
 import io.quorumwatch.recovery.RecoveryAdvice;
 import io.quorumwatch.recovery.RecoveryPlanner;
 import io.quorumwatch.recovery.RecoveryRequest;
+import io.quorumwatch.restart.WatchedDcs;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
@@ -101,7 +102,8 @@ final class RecoveryRoute {
                         404, "unknown member", "the cluster's members are: " + String.join(", ", members));
             }
         }
-        Map<String, Object> json = json(cluster, RecoveryPlanner.advise(cluster, known, declared, now), now);
+        WatchedDcs dcs = new WatchedDcs(sources.health().report());
+        Map<String, Object> json = json(cluster, RecoveryPlanner.advise(cluster, known, declared, dcs, now), now);
         json.put("missing", known == null ? List.of() : RecoveryPlanner.missing(cluster.state(), known, now));
         return Answer.json(200, json, pretty);
     }

@@ -16,6 +16,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
@@ -274,10 +275,15 @@ final class LossyCluster {
     }
 
     RecoveryAdvice advise(RecoveryRequest request) {
+        return advise(request, DcsHealth.UNKNOWN);
+    }
+
+    RecoveryAdvice advise(RecoveryRequest request, DcsHealth dcs) {
         return RecoveryPlanner.advise(
                 new ClusterSnapshot(state, verdicts, List.of(), now, true),
                 LastKnownMembers.next(known, state, now),
                 request,
+                dcs,
                 now);
     }
 }

@@ -7,6 +7,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +22,7 @@ class PastedChecksTest {
 
     private static final long FIRST_ZXID = 0x1_0000_0001L;
     private static final long SEEN_ZXID = 0x1_0000_000aL;
+    private static final String COPY_DATA = "copy-data|copy-responding";
 
     @TempDir
     Path directory;
@@ -35,11 +39,16 @@ class PastedChecksTest {
 
     private boolean passes(RecoveryAdvice plan, String key) throws IOException, InterruptedException {
         String command = plan.steps().stream()
-                .filter(step -> step.key().equals(key))
+                .filter(step -> step.key().matches(key))
                 .findFirst()
                 .orElseThrow()
                 .command();
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command)
+        List<String> words = new ArrayList<>(List.of("sh", "-c", command));
+        if (System.getProperty("user.name").equals("root")) {
+            // Without its capabilities, root is bound by a file's mode too.
+            words.addAll(0, List.of("setpriv", "--bounding-set=-all", "--inh-caps=-all"));
+        }
+        ProcessBuilder shell = new ProcessBuilder(words)
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve("output").toFile());
@@ -68,6 +77,15 @@ class PastedChecksTest {
 
     private void write(String file, String content) throws IOException {
         write(file, content.getBytes(StandardCharsets.UTF_8));
+    }
+
+    private void program(String name, String script) throws IOException {
+        write("bin/" + name, "#!/bin/sh\n" + script + "\n");
+        setMode("bin/" + name, "rwx------");
+    }
+
+    private void setMode(String file, String mode) throws IOException {
+        Files.setPosixFilePermissions(directory.resolve(file), PosixFilePermissions.fromString(mode));
     }
 
     /** Each transaction creates a path of ten bytes, so its type and that length read like the zxid that the agent saw. */
@@ -146,9 +164,7 @@ class PastedChecksTest {
 
     @Test
     void aReplicasTablespacesAreCopiedBesideItsData() throws IOException, InterruptedException {
-        write("bin/pg_basebackup", "#!/bin/sh\nprintf '%s\\n' \"$@\" > arguments\n");
-        assertThat(directory.resolve("bin/pg_basebackup").toFile().setExecutable(true))
-                .isTrue();
+        program("pg_basebackup", "printf '%s\\n' \"$@\" > arguments");
         Files.createDirectories(directory.resolve("the data/pg_tblspc"));
         Files.createSymbolicLink(directory.resolve("the data/pg_tblspc/16384"), Path.of("/srv/fast disk"));
 
@@ -179,23 +195,38 @@ class PastedChecksTest {
         write("backup/data/log", "original");
         write("the data/log", "changed");
 
-        assertThat(passes(plan, "copy-data")).isFalse();
+        assertThat(passes(plan, COPY_DATA)).isFalse();
         assertThat(directory.resolve("backup/data/log")).hasContent("original");
         assertThat(directory.resolve("output")).content().contains("rename and keep them");
 
         Files.move(directory.resolve("backup/data"), directory.resolve("backup/first"));
-        assertThat(passes(plan, "copy-data")).isTrue();
+        assertThat(passes(plan, COPY_DATA)).isTrue();
         assertThat(directory.resolve("backup/data/log")).hasContent("changed");
     }
 
     @Test
     void aFailedCopyOfAReplicaSaysHowToGoOn() throws IOException, InterruptedException {
-        write("bin/pg_basebackup", "#!/bin/sh\nexit 1\n");
-        assertThat(directory.resolve("bin/pg_basebackup").toFile().setExecutable(true))
-                .isTrue();
+        program("pg_basebackup", "exit 1");
 
         assertThat(passes(plan("patroni"), "copy-replicas")).isFalse();
 
         assertThat(directory.resolve("output")).content().contains("keep it", "set BACKUP_DIR to a new directory");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd, copy-responding, the data, data", "etcd, copy-wal, the log, wal"})
+    void aCopyLeavesOutLostAndFoundButNoOtherUnreadableFile(String profile, String key, String volume, String copy)
+            throws IOException, InterruptedException {
+        RecoveryAdvice plan = plan(profile);
+        write(volume + "/entries", "kept");
+        Files.createDirectory(directory.resolve(volume + "/lost+found"));
+        setMode(volume + "/lost+found", "---------");
+        setMode(volume + "/entries", "---------");
+        assertThat(passes(plan, key)).isFalse();
+        assertThat(directory.resolve("output")).content().contains("entries", "Or skip it");
+
+        setMode(volume + "/entries", "rw-------");
+        assertThat(passes(plan, key)).isTrue();
+        assertThat(directory.resolve("backup/" + copy + "/entries")).hasContent("kept");
     }
 }

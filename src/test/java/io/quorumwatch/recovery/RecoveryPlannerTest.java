@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.recovery.RecoveryAdvice.Refusal;
 import io.quorumwatch.recovery.RecoveryAdvice.Step;
+import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.testing.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,7 +64,7 @@ class RecoveryPlannerTest {
                         "fence",
                         "take-snapshot",
                         "stop-survivors",
-                        "copy-data",
+                        "copy-responding",
                         "restore-snapshot",
                         "promote",
                         "promote");
@@ -270,6 +271,92 @@ class RecoveryPlannerTest {
         assertThat(cluster.stop("m1").lost("m0").reason()).isEqualTo(Refusal.UNDECLARED);
         assertThat(cluster.advise(request(List.of("m1"), List.of("m0"), null)).reason())
                 .isEqualTo(Refusal.PRIMARY_SURVIVES);
+    }
+
+    @Test
+    void mentionsBackupsIfALostMemberWasAhead() {
+        LossyCluster stale = new LossyCluster("etcd", 3)
+                .leads("m0", POSITION + 40)
+                .pass()
+                .stop("m0", "m1")
+                .waits("m2", POSITION);
+
+        assertThat(withOneSurvivor("etcd").lost("m0", "m1").facts()).noneMatch(fact -> fact.contains("backup"));
+        assertThat(stale.lost("m0", "m1").facts())
+                .anyMatch(fact -> fact.matches("A backup may have .* knows of no backup."));
+        assertThat(stale.reports(
+                                ClusterOptions.Backup.CONDITION,
+                                null,
+                                VerdictState.OK,
+                                Map.of("last_backup_at", "2026-05-01T10:00:20Z"))
+                        .lost("m0", "m1")
+                        .facts())
+                .anyMatch(fact -> fact.matches("A backup may have .* The newest backup is 2 h.*"));
+    }
+
+    @Test
+    void aDcsThatIsProvenDownIsTheRefusalBeforeTheMembersReportIt() {
+        LossyCluster cluster = new LossyCluster("patroni", 2, Map.of("dcs", "store"))
+                .stop("m0")
+                .waits("m1", POSITION)
+                .with("m1", "locked", 1)
+                .pass();
+        RecoveryRequest lost = request(List.of("m0"), List.of(), null);
+        DcsHealth down = new DcsHealth() {
+            @Override
+            public String doubt(String name) {
+                return "no quorum";
+            }
+
+            @Override
+            public boolean isDown(String name) {
+                return name.equals("store");
+            }
+        };
+
+        assertThat(cluster.advise(lost, down).reason()).isEqualTo(Refusal.DCS_DOWN);
+        assertThat(cluster.advise(lost, DcsHealth.UNKNOWN).reason()).isEqualTo(Refusal.HAS_LEADER);
+        assertThat(cluster.advise(new RecoveryRequest(List.of("m0"), List.of(), null, true, false), down)
+                        .reason())
+                .isEqualTo(Refusal.DCS_WORKS);
+        assertThat(cluster.stop("m1")
+                        .pass()
+                        .advise(request(List.of("m0", "m1"), List.of(), null), down)
+                        .reason())
+                .isEqualTo(Loss.NO_SURVIVOR);
+    }
+
+    @Test
+    void aVoterThatIsListedOnlyByItsIdIsRemovedUnderItsRememberedName() {
+        LossyCluster cluster = new LossyCluster("nomad", 3).restartAgent().stop("m2");
+        cluster.list().set(2, new Peer("original-m2", "original-m2", false));
+
+        assertThat(commands(cluster.lost("m2"))).contains("remove-peer -peer-id=original-m2", "name=node-2");
+    }
+
+    @Test
+    void aForgottenNameIsAVariable() {
+        String id = "0a1b2c3d-0000-1111-2222-333344445555";
+        LossyCluster cluster = new LossyCluster("nomad", 3);
+        cluster.list().add(new Peer(id, id, false));
+
+        assertThat(cluster.lost(id).variables()).containsKey("NAME_0A1B2C3D_0000_1111_2222_333344445555");
+    }
+
+    @Test
+    void theEndOfAPlanAsksForTheVotersThatItDoesNotCover() {
+        RecoveryAdvice plan =
+                new LossyCluster("consul", 2).stop("m0").waits("m1", POSITION).lost("m0");
+
+        assertThat(plan.steps().get(keys(plan).indexOf("release")).text())
+                .contains("covers m0 and m1", "add them again");
+    }
+
+    @Test
+    void anEtcdReplacementStartsWithoutALeftoverFlag() {
+        RecoveryAdvice plan = new LossyCluster("etcd", 3).stop("m1").lost("m1");
+
+        assertThat(plan.steps().get(keys(plan).indexOf("start-learner")).text()).contains("--force-new-cluster");
     }
 
     @Test

@@ -45,7 +45,7 @@ recovery:
       text: >-
         Check that `quorumwatch status` shows {cluster} healthy. Warnings about the restarts in this plan can take some minutes to clear.
         Enable what you disabled or held back, and take a new backup. Never start a {term:member} on data that this plan has set aside or
-        fenced.
+        fenced. The plan covers {members}: if the failures cost {cluster} any other voters, add them again.
     go-back:
       text: >-
         Only if you must undo this plan: first stop every {term:member}, the replacements too. Going back discards every write since the

@@ -104,7 +104,9 @@ recovery:
         in --intact and {member} in --from.
     back-up:
       on: source
-      text: On {member}, take a backup.
+      text: >-
+        On {member}, take a backup. If you lack the time or room, you can skip this. Should the other members lose their data too, you then
+        have only your earlier backups.
       run: &save mkdir -p "${BACKUP_DIR:?}" && ETCDCTL_ENDPOINTS={url} etcdctl snapshot save "$BACKUP_DIR/snapshot.db"
     # etcd serves clients only once it has had a leader.
     take-snapshot:
@@ -121,10 +123,42 @@ recovery:
       text: >-
         On {member}, start etcd if it is stopped, and wait until its log shows that it is holding elections. It serves no clients, but has then
         applied its WAL, except perhaps the last moment before a crash.
+    # The command is that of the shared step. Only restore-files reads a copy.
+    copy-data: {steps: [copy-responding, copy-silent-others, copy-silent-source]}
+    copy-responding: &copy
+      on: survivors
+      if: leader-changes
+      text: >-
+        On {member}, copy the data. If you lack the time or room, you can skip this. The directories that a later step renames to
+        NAME.old-TIME are then your only way back.
+      run: >-
+        from="${DATA_DIR:?}" to="${BACKUP_DIR:?}/data" && mkdir -p "$BACKUP_DIR" && mkdir "$to" &&
+        { errors=$(LC_ALL=C cp -aL "$from/." "$to" 2>&1) ||
+        { test $? = 1 && ! echo "$errors" | grep -vE '/lost[+]found.?: Permission denied$'; } || { rm -rf "$to"; false; }; }
+      # A new BACKUP_DIR would lack the snapshot.
+      otherwise: >-
+        The copy failed. If BACKUP_DIR has subdirectories from an earlier attempt, rename and keep them, because they may have the only
+        original data. Correct any other error above, and repeat this step. Or skip it, at the risk that it names.
+    copy-silent-others: {<<: *copy, on: others, if: [], unless: leader-changes}
+    copy-silent-source:
+      <<: *copy
+      on: source
+      if: []
+      unless: leader-changes
+      text: On {member}, copy the data. The restore reads this copy.
+      otherwise: >-
+        The copy failed. If BACKUP_DIR has subdirectories from an earlier attempt, rename and keep them, because they may have the only
+        original data. Correct any other error above, and repeat this step.
     copy-wal:
       on: survivors
-      text: On {member}, copy the WAL.
-      run: cp -aL "${WAL_DIR:?}" "${BACKUP_DIR:?}/wal"
+      text: On {member}, copy the WAL. You can skip this, but going back then depends on the WAL that a later step renames.
+      run: >-
+        from="${WAL_DIR:?}" to="${BACKUP_DIR:?}/wal" && mkdir -p "$BACKUP_DIR" && mkdir "$to" &&
+        { errors=$(LC_ALL=C cp -aL "$from/." "$to" 2>&1) ||
+        { test $? = 1 && ! echo "$errors" | grep -vE '/lost[+]found.?: Permission denied$'; } || { rm -rf "$to"; false; }; }
+      otherwise: >-
+        The copy failed. If BACKUP_DIR/wal is from an earlier attempt, rename and keep it. Correct any other error above, and repeat this
+        step. Or skip it, at the risk that it names.
     show-revision:
       on: survivors
       text: On {member}, note the revision.
@@ -161,6 +195,9 @@ recovery:
       text: On the host of {member}, move any old data and WAL aside.
       run: >-
         (for dir in "${WAL_DIR:?}" "${DATA_DIR:?}/member"; do [ ! -e "$dir" ] || mv "$dir" "${dir%/}.old-$(date +%s)" || exit; done)
+      otherwise: >-
+        Correct the error above, and repeat this step. If WAL_DIR cannot be renamed, as when it is a mount point, leave it there. Set WAL_DIR
+        and the --wal-dir of {member} to a new path that this user can create, outside DATA_DIR/member.
     move-restored:
       text: On {member}, move the new data into place.
       run: >-
@@ -169,7 +206,7 @@ recovery:
     start-source:
       on: source
       do: start
-      text: Start {member} with its usual settings.
+      text: Start {member} with its usual settings. First take any --force-new-cluster out of them.
     await-source:
       on: source
       repeat: true
@@ -198,7 +235,9 @@ recovery:
       run: ETCDCTL_ENDPOINTS={source.url} etcdctl member add {name} --learner --peer-urls={address}
     start-learner:
       do: start
-      text: Start {member} with the ETCD_INITIAL_CLUSTER and ETCD_INITIAL_CLUSTER_STATE that were printed, in place of its own.
+      text: >-
+        Take any --force-new-cluster (ETCD_FORCE_NEW_CLUSTER) out of the settings of {member}, or a restart would split it off. Then start it
+        with the ETCD_INITIAL_CLUSTER and ETCD_INITIAL_CLUSTER_STATE that were printed, in place of its own.
     promote:
       at-source: true
       repeat: true

@@ -39,7 +39,8 @@ recovery:
     client:
       text: >-
         On each host, point the vault command at the local node, with a root token (VAULT_ADDR, VAULT_TOKEN and the TLS variables). On
-        OpenBao, whose program is bao, first run `vault() { bao "$@"; }`.
+        OpenBao, whose program is bao, first run `vault() { bao "$@"; }`. The commands read only the VAULT_ names, so also export
+        any BAO_RAFT_NODE_ID, BAO_CACERT, BAO_CLIENT_CERT and BAO_CLIENT_KEY as VAULT_RAFT_NODE_ID, VAULT_CACERT and so on.
     check-id:
       on: survivors
       text: On {member}, check that the id in this plan is its own. If its service sets VAULT_RAFT_NODE_ID, set that here too.
