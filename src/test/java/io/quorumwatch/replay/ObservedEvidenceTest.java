@@ -28,14 +28,15 @@ class ObservedEvidenceTest {
     }
 
     @Test
-    void anEmptyQuorumOfZooKeeperWarnsAndPagesOnceTheOldServerRuns() {
+    void anEmptyQuorumOfZooKeeperPagesAndIsNotStartedAgain() {
         Replayed replayed = Replayed.of("recordings/zookeeper/empty-quorum");
 
-        assertThat(leading(replayed.incidentAt(33)).firstStep().text()).contains("start none");
-        assertThat(replayed.healthBetween(56, 85)).containsOnly(HealthStatus.NOT_READY);
-        assertThat(replayed.incidentAt(56).severity().pages()).isTrue();
-        assertThat(leading(replayed.incidentAt(85)).firstStep().text())
-                .startsWith("Stop zookeeper-2 and its followers");
+        assertThat(replayed.incidents().stream().map(each -> leading(each).firstStep().text()))
+                .anyMatch(step -> step.contains("start none"));
+        assertThat(replayed.healthBetween(45, 65)).containsOnly(HealthStatus.NOT_READY);
+        assertThat(replayed.incidentAt(45).severity().pages()).isTrue();
+        assertThat(leading(replayed.incidentAt(60)).firstStep().text()).startsWith("Stop zookeeper-1");
+        assertThat(leading(replayed.incidentAt(Replayed.END)).firstStep().text()).contains("do not start it");
     }
 
     @Test

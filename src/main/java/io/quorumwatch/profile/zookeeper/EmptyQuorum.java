@@ -74,7 +74,7 @@ final class EmptyQuorum {
         return servers.values().stream().anyMatch(each -> each.hasTheData && each.state == State.RUNS);
     }
 
-    /** Continues with what an earlier agent has found, because a server that does not serve reports no zxid. Any but the leader may have the data. */
+    /** Continues with what an earlier agent has found, because a server that does not serve reports no zxid. */
     void resume(List<Verdict> active) {
         List<String> empty = active.stream()
                 .filter(verdict -> CONDITIONS.contains(verdict.condition()) && !verdict.recovering())

@@ -51,13 +51,15 @@ public final class ZooKeeperDeriver implements Deriver {
         }
         String name = look.member().name();
         boolean leads = state.equals("leader");
-        if (ENSEMBLE_STATES.contains(state)) {
+        boolean serves = ENSEMBLE_STATES.contains(state);
+        if (serves) {
             page.samples(ZXID).forEach(zxid -> emptyQuorum.serves(name, (long) zxid.value(), leads));
         } else {
             emptyQuorum.doesNotServe(name, true);
         }
         signals.set("lacks-data", leads && emptyQuorum.lacksData() ? 1 : 0);
-        signals.set("excludes-data", leads && emptyQuorum.excludesRunningServer() ? 1 : 0);
+        // Its followers have the same data, and must stay stopped too.
+        signals.set("excludes-data", serves && emptyQuorum.excludesRunningServer() ? 1 : 0);
         return new Derivation(Scope.ALL, signals.build(), null, null);
     }
 

@@ -3,8 +3,8 @@ restarts: none
 headlines:
   connections-rejected: "{subjects} {is} rejecting client connections"
   empty-leader: "{subjects} {has} started a new {term:cluster} without the data"
-  empty-leader.stopped: "{subjects} led a new {term:cluster} without the data, and no longer responds"
-  history-lost: "{subjects} {is} leading without data that the {term:cluster} had"
+  empty-leader.stopped: "{subjects} served without the data, and {is} no longer responding"
+  history-lost: "{subjects} was elected without data that the {term:cluster} had"
 
 causes:
   split-brain:
@@ -42,7 +42,7 @@ causes:
     # Fencing must not wait for restart advice, so it declares no restart.
     remedy:
       brief: &stop-empty >-
-        Stop {member} and its followers, and keep the data of every server. If you restored it on purpose, stop the old servers instead.
+        Stop {member} on {host} and keep the data of every server, or, if you restored it on purpose, stop the old servers.
       step:
         - *stop-empty
         - &recover >-

@@ -60,8 +60,9 @@ signals:
     - {request: state, field: /server_stats/server_state, equals: [leader, follower, observer], missing: 0}
   alone: [{request: state, field: /server_stats/server_state, equals: standalone, missing: 0}]
   zxid: [{request: state, field: /server_stats/last_processed_zxid}]
-  # It leads without data that another server had; and that other server runs.
+  # It leads without data that another server had.
   lacks-data: [{metrics: [last_processed_zxid], how: derived}]
+  # It leads or follows without that data, and the other server runs.
   excludes-data: [{metrics: [last_processed_zxid], how: derived}]
   # Not the whole zxid: a new leader reports its own epoch at once, but its followers do so only after the first write.
   commit-index: [{request: state, field: /zab_counter}, {metrics: [last_processed_zxid], how: derived}]
@@ -129,7 +130,7 @@ rules:
     # Longer than the last server of a rebuilt ensemble needs to join.
     for: {page: 10s, clear-after: 5s}
     blind-spot: none
-    summary: "{member} leads a new ensemble without the data"
+    summary: "{member} serves a new ensemble without the data"
     description: The leader's zxid has fallen, and a running server that last reported a higher one has not joined.
   zxid-regressed:
     concern: member
@@ -137,7 +138,7 @@ rules:
     above: 0
     for: {warning: 3s, clear-after: 5s}
     blind-spot: none
-    summary: "{member} leads without data that the ensemble had"
+    summary: "{member} was elected without data that the ensemble had"
     description: The leader's zxid has fallen below the last one of a server that has not served since.
   fsync-slow:
     value: {ratio: [{rate: fsync-milliseconds, window: 20s}, {rate: fsyncs, window: 20s}]}
