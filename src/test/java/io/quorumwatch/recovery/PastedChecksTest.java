@@ -214,7 +214,14 @@ class PastedChecksTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"etcd, copy-responding, the data, data", "etcd, copy-wal, the log, wal"})
+    @CsvSource({
+        "consul, copy-data, the data, data",
+        "vault, copy-data, the data/raft, data/raft",
+        "etcd, copy-responding, the data, data",
+        "etcd, copy-wal, the log, wal",
+        "zookeeper, copy-log, the log/version-2, log",
+        "patroni, copy-received, the data/pg_wal, data/pg_wal"
+    })
     void aCopyLeavesOutLostAndFoundButNoOtherUnreadableFile(String profile, String key, String volume, String copy)
             throws IOException, InterruptedException {
         RecoveryAdvice plan = plan(profile);
@@ -228,5 +235,45 @@ class PastedChecksTest {
         setMode(volume + "/entries", "rw-------");
         assertThat(passes(plan, key)).isTrue();
         assertThat(directory.resolve("backup/" + copy + "/entries")).hasContent("kept");
+    }
+
+    @Test
+    void aCopyThatIsKilledAfterLostAndFoundHasFailed() throws IOException, InterruptedException {
+        program("cp", "echo \"cp: cannot access './lost+found': Permission denied\" >&2; kill $$");
+
+        assertThat(passes(plan("consul"), COPY_DATA)).isFalse();
+        assertThat(directory.resolve("backup/data")).doesNotExist();
+    }
+
+    /** The chosen replica m1 is at position 1000 of timeline 2. The rows describe the other one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2    | 1000 | 2 | could not find a valid record after 0/3E8 | true
+            2    | 900  | 2 | could not find file                       | true
+            2    | 1001 | 2 | could not find a valid record after 0/3E8 | false
+            1    | 1000 | 2 | could not find a valid record after 0/3E8 | false
+            null | 1000 | 2 | could not find a valid record after 0/3E8 | false
+            2    | null | 2 | could not find a valid record after 0/3E8 | false
+            2    | 900  | 3 | could not find a valid record after 0/3E8 | false
+            2    | 900  | 2 | rmgr: Transaction                         | false
+            2    | 900  | 2 | could not open file                       | false
+            """)
+    void aReplicaIsNotAheadOnlyIfItsApiAndItsFilesSaySo(
+            String timeline, String position, int lastTimeline, String dump, boolean passes)
+            throws IOException, InterruptedException {
+        RecoveryAdvice plan = new LossyCluster("patroni", 3)
+                .stop("m0")
+                .waits("m1", 1000)
+                .waits("m2", 1000)
+                .lost("m0");
+        String status = "{\"xlog\": {\"received_location\": %s}, \"timeline\": %s}";
+        write("m1", status.formatted(1000, 2));
+        write("m2", status.formatted(position, timeline));
+        write("the data/postmaster.opts", "bin/postgres \"-D\" \"the data\"");
+        write("the data/pg_wal/%08X%016X".formatted(lastTimeline, 1), "");
+        program("curl", "case \"$*\" in *m1*) cat m1;; *) cat m2;; esac");
+        program("pg_waldump", "echo " + dump);
+
+        assertThat(passes(plan, "check-not-ahead")).isEqualTo(passes);
     }
 }

@@ -273,6 +273,62 @@ class RecoveryPlannerTest {
                 .isEqualTo(Refusal.PRIMARY_SURVIVES);
     }
 
+    private static LossyCluster withEqualReplicas() {
+        return new LossyCluster("patroni", 3).stop("m0").waits("m1", POSITION).waits("m2", POSITION);
+    }
+
+    @Test
+    void patroniCopiesNothingIfTheChosenReplicaHasEverything() {
+        assertThat(List.of(withEqualReplicas(), withEqualReplicas().waits("m2", POSITION + 5)))
+                .allSatisfy(cluster -> assertThat(keys(cluster.lost("m0")))
+                        .containsSubsequence("fence", "check-not-ahead", "no-way-back", "check-wal", "fail-over")
+                        .noneMatch(key -> key.matches("copy-.*|go-back")));
+    }
+
+    @Test
+    void patroniCopiesEverySurvivorInAnyDoubt() {
+        RecoveryRequest fromFirst = request(List.of("m0"), List.of(), "m1");
+        RecoveryRequest secondIntact = request(List.of("m0"), List.of("m2"), "m1");
+
+        assertThat(List.of(
+                        withEqualReplicas().pass().advise(secondIntact),
+                        withEqualReplicas().stop("m2").pass().advise(secondIntact),
+                        withEqualReplicas().with("m2", "in-group", 0).pass().advise(fromFirst),
+                        withEqualReplicas().with("m2", "term", 2).pass().advise(fromFirst),
+                        withEqualReplicas().waits("m2", NO_POSITION).pass().advise(fromFirst),
+                        withEqualReplicas()
+                                .waits("m2", POSITION + 5)
+                                .pass()
+                                .waits("m2", POSITION - 5)
+                                .lost("m0")))
+                .allSatisfy(plan -> {
+                    assertThat(plan.steps())
+                            .filteredOn(step -> step.key().matches("copy-replicas|copy-stopped"))
+                            .flatMap(Step::members)
+                            .containsExactly("m1", "m2");
+                    assertThat(keys(plan)).endsWith("go-back").doesNotContain("no-way-back");
+                });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "vault", "consul", "nomad", "zookeeper", "patroni"})
+    void everyCopyCanBeSkippedUnlessTheRestoreReadsIt(String profile) {
+        for (String silent : List.of("m3", "m4")) {
+            RecoveryAdvice plan = withTwoSurvivors(profile)
+                    .pass()
+                    .stop(silent)
+                    .pass()
+                    .advise(request(List.of("m0", "m1", "m2"), List.of(silent), "m4"));
+
+            assertThat(plan.steps())
+                    .filteredOn(step -> step.key().startsWith("copy-"))
+                    .isNotEmpty()
+                    .filteredOn(step -> !step.text().contains("can skip this"))
+                    .flatMap(Step::members)
+                    .isEqualTo(keys(plan).contains("restore-files") ? List.of("m4") : List.of());
+        }
+    }
+
     @Test
     void mentionsBackupsIfALostMemberWasAhead() {
         LossyCluster stale = new LossyCluster("etcd", 3)

@@ -316,7 +316,14 @@ class TruthAndKnowledgeTest {
                     .map(copies::get)
                     .contains(copies.get(newest()));
             assertThat(members(plan, "write-peers")).as("%s", this).noneMatch(moved::contains);
-            assertCopiesBeforeItOverwrites(plan);
+            if (members(plan, "no-way-back").isEmpty()) {
+                assertCopiesBeforeItOverwrites(plan);
+            } else {
+                assertThat(intact).as("%s", this).isEmpty();
+                assertThat(members(plan, "check-not-ahead|fail-over"))
+                        .as("%s", this)
+                        .containsExactlyInAnyOrderElementsOf(copies.keySet());
+            }
         }
 
         /** A check of the data makes the operator mount a missing volume. A copy from before that would lack it. */

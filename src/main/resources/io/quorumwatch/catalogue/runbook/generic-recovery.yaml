@@ -2,7 +2,7 @@
 
 recovery:
   variables:
-    BACKUP_DIR: a new directory on that host, outside the data directory, with room for a copy of the data
+    BACKUP_DIR: a new directory on that host that this user can write, outside the data directory, with room for a copy of the data
     ID: the id of {member}
     NAME: the name that the cluster uses for {member}
     ADDRESS: the address at which the peers of {member} connect to it
@@ -28,15 +28,20 @@ recovery:
       on: survivors
       do: stop
       text: Stop {member}.
-    # A log is often a link to another volume, so the copy follows links.
+    # A log is often a link to another volume, so the copy follows links. Each volume can have a lost+found that only root can read, and cp
+    # goes on after that error. An incomplete copy is removed, because it could fill the data's disk, or pass for a way back.
     copy-data:
       on: survivors
-      text: On {member}, copy the data.
-      run: mkdir -p "${BACKUP_DIR:?}" && mkdir "$BACKUP_DIR/data" && cp -aL "${DATA_DIR:?}/." "$BACKUP_DIR/data"
-      # A new BACKUP_DIR would lack the snapshot that etcd's plan has saved by now.
+      text: >-
+        On {member}, copy the data. If you lack the time or room, you can skip this. You then cannot undo the plan, and any data that it
+        overwrites is lost for good.
+      run: >-
+        from="${DATA_DIR:?}" to="${BACKUP_DIR:?}/data" && mkdir -p "$BACKUP_DIR" && mkdir "$to" &&
+        { errors=$(LC_ALL=C cp -aL "$from/." "$to" 2>&1) ||
+        { test $? = 1 && ! echo "$errors" | grep -vE '/lost[+]found.?: Permission denied$'; } || { rm -rf "$to"; false; }; }
       otherwise: >-
-        The copy failed. If BACKUP_DIR has subdirectories from an earlier attempt, rename and keep them, because they
-        may have the only original data. Correct any other error above, and repeat this step.
+        The copy failed. If BACKUP_DIR has subdirectories from an earlier attempt, rename and keep them, because they may have the only
+        original data. Correct any other error above, and repeat this step. Or skip it, at the risk that it names.
     update-agent:
       text: >-
         If a replacement has a new address, put it in the agent's configuration now, unless discovery finds it, and reload the agent
@@ -50,7 +55,8 @@ recovery:
       text: >-
         Only if you must undo this plan: first stop every {term:member}, the replacements too. Going back discards every write since the
         recovery, so move each {term:member}'s current data aside instead of deleting it. Then, on {survivors}, put each copy in BACKUP_DIR
-        back where its step took it from. Start no replacement on the data of the recovered {cluster}, which would overwrite the copies.
+        back where its step took it from, except for lost+found. If you skipped a copy, you can go back only if a step has renamed that data
+        to NAME.old-TIME. Start no replacement on the data of the recovered {cluster}, which would overwrite the copies.
 
     # HashiCorp's Raft library, in Vault, Consul and Nomad.
     peers-json:

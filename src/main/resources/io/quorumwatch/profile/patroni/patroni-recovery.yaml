@@ -21,9 +21,8 @@ recovery:
       links: &failover {Patroni's procedure: "https://patroni.readthedocs.io/en/latest/rest_api.html"}
       untested: *untested
       preconditions: {data: check-wal}
-      # A node that starts can win the free lock, and Patroni then rewinds the others. So the copies come first.
-      steps: [client, check-setup, expect-alerts, hold, fence, copy-replicas, copy-received, copy-stopped, start-intact, compare, check-wal,
-              fail-over, await-primary, grow, update-agent, release, go-back]
+      steps: [client, check-setup, expect-alerts, hold, fence, without-copies, with-copies, check-wal, fail-over, await-primary, grow,
+              update-agent, release, go-back-to-copies]
     lost-dcs:
       summary: Start an empty DCS, and let {source} fill it. If the DCS has a survivor, recover the DCS instead, which stops no node.
       links: {Patroni's FAQ: "https://patroni.readthedocs.io/en/latest/faq.html"}
@@ -57,6 +56,31 @@ recovery:
       otherwise: >-
         If a file was not found, correct the variables. Otherwise stop here, because these commands are not tested with a pause or Citus.
         Follow https://patroni.readthedocs.io/en/latest/pause.html or https://patroni.readthedocs.io/en/latest/citus.html
+    without-copies: {for: source, if: source-has-all, steps: [check-not-ahead, no-way-back]}
+    # A node that starts can win the free lock, and Patroni then rewinds the others. So the copies come first.
+    with-copies: {for: source, unless: source-has-all, steps: [copy-replicas, copy-received, copy-stopped, start-intact, compare]}
+    go-back-to-copies: {for: source, unless: source-has-all, steps: [go-back]}
+    # A replica that has restarted can have WAL that neither its API nor the agent shows. So its files must have no later timeline, and no
+    # record after the source's position. Any other error of pg_waldump proves nothing.
+    check-not-ahead:
+      on: others
+      text: On {member}, check that it is on the timeline of {source}, and has no WAL that {source} lacks.
+      run: >-
+        own=$(curl -fsS -m 10 $CURL_TLS {url}/patroni) && chosen=$(curl -fsS -m 10 $CURL_TLS {source.url}/patroni) &&
+        highest() { echo "$1" | grep -oE "$2"'": *[0-9]+' | grep -oE '[0-9]+' | sort -n | tail -n 1; } &&
+        at=$(highest "$chosen" location) && timeline=$(highest "$chosen" timeline) &&
+        test "$(highest "$own" timeline)" -eq "$timeline" && test "$(highest "$own" location)" -le "$at" &&
+        last=$(ls "${DATA_DIR:?}/pg_wal/" | grep -E '^[0-9A-F]{24}$' | tail -n 1 | cut -c 1-8) && test $((0x0$last)) -eq "$timeline" &&
+        found=$(LC_ALL=C "$(sed 's,/postgres .*,,' "$DATA_DIR/postmaster.opts")/pg_waldump" --path="$DATA_DIR/pg_wal" --timeline="$timeline"
+        --start="$(printf %X/%X $((at >> 32)) $((at % 4294967296)))" --limit=1 2>&1 || true) &&
+        { echo "$found" | grep -qE 'could not find (a valid record|file)' || { echo "$found"; false; }; }
+      otherwise: >-
+        {member} may have writes that {source} lacks, so do not go on with this plan. Correct any error above, and repeat this step. If it
+        still fails, ask for a new plan with {member} in --intact, which first copies every survivor.
+    no-way-back:
+      text: >-
+        Note that this plan copies no data, so there is no going back once {source} is promoted. For a plan with copies, which takes
+        longer, ask again with a survivor in --intact.
     # After a restart, a replica reports only what it has replayed, although its files can have more. So where the reported position is too
     # low, pg_waldump reads on from there. It starts at a full megabyte, which is in the same segment, and needs a whole record.
     compare:
@@ -97,7 +121,8 @@ recovery:
       if: in-group
       text: >-
         On {member}, copy the data and any tablespaces. pg_basebackup needs the replication login (PGHOST, PGPORT, PGUSER and PGPASSWORD)
-        of the local node.
+        of the local node. If you lack the time or room, you can skip this. You then cannot undo the plan, and any writes
+        that the new primary lacks are lost for good.
       run: >-
         (mkdir -p "${BACKUP_DIR:?}" && copy=$(cd "$BACKUP_DIR" && pwd) && set -- && for link in "${DATA_DIR:?}"/pg_tblspc/*;
         do [ ! -L "$link" ] || set -- "$@" --tablespace-mapping="$(readlink "$link")=$copy/tablespace-$(basename "$link")"; done &&
@@ -105,17 +130,32 @@ recovery:
       # Renaming an earlier copy would break its links to the tablespaces.
       otherwise: &not-copied >-
         The copy failed. If BACKUP_DIR has a copy from an earlier attempt, keep it, because it may have the only
-        original data, and set BACKUP_DIR to a new directory. Correct any other error above, and repeat this step.
+        original data, and set BACKUP_DIR to a new directory. Correct any other error above, and repeat this step. Or skip it, at the risk
+        that it names.
     copy-received:
       on: survivors
       if: in-group
-      text: On {member}, add the WAL that it has received to that copy. pg_basebackup takes only what has been replayed.
-      run: cp -aL "${DATA_DIR:?}/pg_wal/." "${BACKUP_DIR:?}/data/pg_wal"
+      text: >-
+        On {member}, add the WAL that it has received to that copy. pg_basebackup takes only what has been replayed. You can skip this too,
+        and then have no copy of the writes that it has not replayed.
+      run: >-
+        from="${DATA_DIR:?}/pg_wal" to="${BACKUP_DIR:?}/data/pg_wal" && mkdir -p "$to" &&
+        { errors=$(LC_ALL=C cp -aL "$from/." "$to" 2>&1) ||
+        { test $? = 1 && ! echo "$errors" | grep -vE '/lost[+]found.?: Permission denied$'; }; }
+      otherwise: >-
+        The copy of the WAL is incomplete. Correct the error above, and repeat this step. Or skip it, at the risk that it names, but first
+        make room if it has filled the disk of DATA_DIR.
     copy-stopped:
       on: survivors
       unless: in-group
-      text: On {member}, copy the files. If PostgreSQL runs there, stop Patroni and PostgreSQL first.
-      run: mkdir -p "${BACKUP_DIR:?}" && mkdir "$BACKUP_DIR/data" && cp -aL "${DATA_DIR:?}/." "$BACKUP_DIR/data"
+      text: >-
+        On {member}, copy the files. If PostgreSQL runs there, stop Patroni and PostgreSQL first.
+        If you lack the time or room, you can skip this. You then cannot undo the plan, and any writes
+        that the new primary lacks are lost for good.
+      run: >-
+        from="${DATA_DIR:?}" to="${BACKUP_DIR:?}/data" && mkdir -p "$BACKUP_DIR" && mkdir "$to" &&
+        { errors=$(LC_ALL=C cp -aL "$from/." "$to" 2>&1) ||
+        { test $? = 1 && ! echo "$errors" | grep -vE '/lost[+]found.?: Permission denied$'; } || { rm -rf "$to"; false; }; }
       otherwise: *not-copied
     fail-over:
       on: source
@@ -149,7 +189,15 @@ recovery:
     set-aside:
       text: On the host that replaces {member}, move any data aside. Do the same for tablespaces and a separate WAL directory.
       run: >-
-        [ ! -e "${DATA_DIR:?}" ] || mv "$DATA_DIR" "${DATA_DIR%/}.old-$(date +%s)"
+        [ ! -e "${DATA_DIR:?}" ] || [ -z "$(ls -A "$DATA_DIR/" 2>&1)" ] || mv "$DATA_DIR" "${DATA_DIR%/}.old-$(date +%s)"
+      otherwise: >-
+        DATA_DIR was not renamed. If it is a mount point, or its parent belongs to root, move everything in it elsewhere as root. Then repeat
+        this step.
+    # The shared step also speaks of voters.
+    release:
+      text: >-
+        Check that `quorumwatch status` shows {cluster} healthy. Warnings about the restarts in this plan can take some minutes to clear.
+        Enable what you disabled or held back, and take a new backup. Never start a node on data that this plan has set aside or fenced.
     start-node:
       do: start
       text: Start Patroni on {member}, with its name {name}.

@@ -63,17 +63,28 @@ recovery:
         step: that accepts the loss of the transactions that no survivor's files have.
     copy-log:
       on: survivors
-      text: On {member}, copy the transaction log.
-      run: cp -aL "${LOG_DIR:?}/version-2" "${BACKUP_DIR:?}/log"
+      text: >-
+        On {member}, copy the transaction log. If you lack the time or room, you can skip this. You then cannot undo the plan, and any
+        transactions that it overwrites are lost for good.
+      run: >-
+        from="${LOG_DIR:?}/version-2" to="${BACKUP_DIR:?}/log" && mkdir -p "$BACKUP_DIR" && mkdir "$to" &&
+        { errors=$(LC_ALL=C cp -aL "$from/." "$to" 2>&1) ||
+        { test $? = 1 && ! echo "$errors" | grep -vE '/lost[+]found.?: Permission denied$'; } || { rm -rf "$to"; false; }; }
+      otherwise: >-
+        The copy failed. If BACKUP_DIR/log is from an earlier attempt, rename and keep it. Correct any other error above, and repeat this
+        step. Or skip it, at the risk that it names.
     start-needed: {for: needed, steps: [set-aside, allow-vote, start-empty]}
     await-needed: {for: needed, steps: [await-serving]}
     add-spare: {for: spare, steps: &add [set-aside, start-empty, await-serving]}
     add-lost: {for: lost, steps: *add}
+    # The file myid often belongs to root.
     set-aside:
       text: On the host that replaces {member}, move any data aside, and give it the old id.
       run: >-
         (for dir in "${DATA_DIR:?}/version-2" "${LOG_DIR:?}/version-2"; do [ ! -e "$dir" ] || mv "$dir" "$dir.old-$(date +%s)" || exit;
-        mkdir -p "$dir"; [ "$DATA_DIR" != "$LOG_DIR" ] || break; done) && echo {id} > "$DATA_DIR/myid"
+        mkdir -p "$dir"; [ "$DATA_DIR" != "$LOG_DIR" ] || break; done) &&
+        { grep -qsx {id} "$DATA_DIR/myid" || echo {id} > "$DATA_DIR/myid"; }
+      otherwise: Correct the error above, and repeat this step. If this user may not write the file myid, put {id} into it as root.
     allow-vote:
       text: On {member}, let the server vote without data, even if zookeeper.db.autocreate is off.
       run: touch "${LOG_DIR:?}/initialize"
