@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -67,6 +69,8 @@ final class PatroniNodes implements Recoverable {
     /** Whether the operator has lifted the mode's restriction. */
     private volatile boolean relaxed;
 
+    private final Set<Host> delayed = ConcurrentHashMap.newKeySet();
+
     PatroniNodes(Path environment, Testbed testbed, Mode mode) {
         this.mode = mode;
         this.environment = environment;
@@ -106,6 +110,41 @@ final class PatroniNodes implements Recoverable {
                 member.address(),
                 "PGUSER",
                 "replicator");
+    }
+
+    /** PostgreSQL creates no data in a directory that has a lost+found, but its WAL can be moved to one. */
+    @Override
+    public void makeVolumes(Host member) {
+        member.makeVolume(member.disk());
+        Commands.run("mkdir -m 700 %s/data/pg_wal/lost+found", member.disk());
+    }
+
+    /** The replica keeps receiving WAL, and replays no more commits. */
+    void delay(Host replica) {
+        delayed.add(replica);
+        Path unused = configure(replica);
+        Commands.run("kill -HUP %d", replica.pid());
+        Time.require(
+                "the replica is delayed",
+                Duration.ofMinutes(1),
+                () -> postgres.query(replica, "SHOW recovery_min_apply_delay", deadline())
+                        .equals(Optional.of("1h")));
+    }
+
+    /** Adds a table of about this size, and returns when every node has it. */
+    void fill(int megabytes) {
+        Duration patience = Duration.ofMinutes(2);
+        testbed.hosts().forEach(host -> Commands.run("mount -o remount,size=2g %s", host.disk()));
+        String create = "CREATE TABLE filler AS SELECT repeat('x', 960) FROM generate_series(1, %d)"
+                .formatted(megabytes * 1024);
+        String unused = postgres.query(leader().orElseThrow(), create, Time.now() + patience.toMillis())
+                .orElseThrow();
+        Time.require(
+                "every node has the table",
+                patience,
+                () -> testbed.hosts().stream()
+                        .allMatch(host -> postgres.query(host, "SELECT 1 FROM filler LIMIT 1", deadline())
+                                .isPresent()));
     }
 
     @Override
@@ -164,6 +203,7 @@ final class PatroniNodes implements Recoverable {
                   authentication: {superuser: {username: postgres}, replication: {username: replicator}}
                   parameters: {unix_socket_directories: "", shared_buffers: 16MB, dynamic_shared_memory_type: mmap%10$s}
                   basebackup: {checkpoint: fast}
+                  %11$s
                 tags: {nofailover: %7$s}
                 """.formatted(
                         member.name(),
@@ -175,7 +215,8 @@ final class PatroniNodes implements Recoverable {
                         nofailover,
                         apiTls,
                         clientTls,
-                        postgresTls));
+                        postgresTls,
+                        delayed.contains(member) ? "recovery_conf: {recovery_min_apply_delay: 1h}" : ""));
     }
 
     @Override

@@ -14,6 +14,9 @@ final class PatroniRecoveries {
     static List<RecoveryDrill> all() {
         return List.of(
                 new RecoveryDrill("lost-primary", 3, PatroniRecoveries::losePrimary),
+                new RecoveryDrill("equal-replicas", 3, scene -> failOverWithoutCopies(scene, 0)),
+                new RecoveryDrill("large-database", 3, scene -> failOverWithoutCopies(scene, 400)),
+                new RecoveryDrill("delayed-replica", 3, PatroniRecoveries::promoteDelayedReplica),
                 new RecoveryDrill("lost-dcs", 3, PatroniRecoveries::loseDcs));
     }
 
@@ -22,11 +25,7 @@ final class PatroniRecoveries {
         List<Host> primary = scene.members().subList(0, 1);
         scene.expectRefusal("not-lost", scene.option("lost", primary));
         try (Undo unused = scene.lag(scene.members().get(1))) {
-            scene.requireWrites();
-            ((PatroniNodes) scene.cluster())
-                    .loseLaggedPrimary(scene.members())
-                    .forEach(defect -> defect.repair().close());
-            scene.erase(primary);
+            loseLaggedPrimary(scene);
         }
         List<Host> newer = scene.members().subList(2, 3);
         String fromOlder = scene.option("lost", primary)
@@ -37,6 +36,40 @@ final class PatroniRecoveries {
         scene.expectRefusal("not-newest", fromOlder);
         check.run();
         scene.follow("lost-primary", scene.option("lost", primary));
+    }
+
+    private static void failOverWithoutCopies(Scene scene, int megabytes) {
+        ((PatroniNodes) scene.cluster()).fill(megabytes);
+        loseLaggedPrimary(scene);
+        scene.follow("lost-primary", scene.option("lost", scene.members().subList(0, 1)));
+        scene.expectCopies(false);
+    }
+
+    /** Only the delayed replica has the last writes. After its restart, it reports less than the other one. */
+    private static void promoteDelayedReplica(Scene scene) {
+        Host delayed = scene.members().get(2);
+        ((PatroniNodes) scene.cluster()).delay(delayed);
+        scene.requireWrites();
+        try (Undo unused = scene.lag(scene.members().get(1))) {
+            loseLaggedPrimary(scene);
+        }
+        delayed.terminate();
+        scene.cluster().start(delayed);
+        String lost = scene.option("lost", scene.members().subList(0, 1));
+        try (Undo unused = scene.useNewAgent()) {
+            scene.expectStop("lost-primary", lost, "check-not-ahead", "rmgr:");
+        }
+        scene.expectStop("lost-primary", lost, "check-wal", "its WAL ends before");
+        scene.follow("lost-primary", lost + scene.option("from", List.of(delayed)));
+        scene.expectCopies(true);
+    }
+
+    private static void loseLaggedPrimary(Scene scene) {
+        scene.requireWrites();
+        ((PatroniNodes) scene.cluster())
+                .loseLaggedPrimary(scene.members())
+                .forEach(defect -> defect.repair().close());
+        scene.erase(scene.members().subList(0, 1));
     }
 
     /** One replica lacks the last writes, so it must not win the new DCS. */

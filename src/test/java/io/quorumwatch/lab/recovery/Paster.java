@@ -3,6 +3,7 @@ package io.quorumwatch.lab.recovery;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
+import io.quorumwatch.lab.testbed.ServiceUser;
 import io.quorumwatch.lab.testbed.Time;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
-/** Carries out a plan's steps: starts and stops members, and gives each command to a shell unchanged. */
+/** Carries out a plan's steps: starts and stops members, and gives each command unchanged to a shell of the data's owner. */
 final class Paster {
 
     private static final Duration PATIENCE = Duration.ofSeconds(90);
@@ -105,10 +106,10 @@ final class Paster {
     /** A command that prompts gets a terminal. */
     private boolean run(Host host, String command, String input) {
         Path output = directory.resolve("output");
+        List<String> shell =
+                input.isEmpty() ? List.of("sh", "-c", command) : List.of("script", "-qec", command, "/dev/null");
         ProcessBuilder builder = new ProcessBuilder(
-                        input.isEmpty()
-                                ? List.of("sh", "-c", command)
-                                : List.of("script", "-qec", command, "/dev/null"))
+                        new ServiceUser(cluster.testbed().files()).prepare(shell, directory))
                 .directory(directory.toFile())
                 .redirectInput(write("input", input).toFile())
                 .redirectErrorStream(true)
@@ -116,7 +117,6 @@ final class Paster {
         Map<String, String> environment = builder.environment();
         environment.keySet().retainAll(List.of("PATH"));
         environment.merge("PATH", directory.toString(), (inherited, clients) -> clients + ":" + inherited);
-        environment.put("HOME", directory.toString());
         environment.put(
                 "BACKUP_DIR",
                 directory.resolve("backup " + plans + " of " + host.name()).toString());

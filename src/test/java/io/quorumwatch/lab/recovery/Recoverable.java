@@ -3,7 +3,9 @@ package io.quorumwatch.lab.recovery;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.drill.Records;
 import io.quorumwatch.lab.testbed.Host;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** A cluster on which a recovery plan can be followed. It supplies only what the plan leaves to the operator. */
 public interface Recoverable extends Cluster, Records {
@@ -31,6 +33,13 @@ public interface Recoverable extends Cluster, Records {
 
     /** Gives each member's log a directory of its own, if the system can. Called before the first start. */
     default void separateLogs() {}
+
+    /** Turns the directories that can be volumes of their own into such. Called once the cluster has formed. */
+    default void makeVolumes(Host member) {
+        Stream.of("DATA_DIR", "LOG_DIR")
+                .flatMap(variable -> Stream.ofNullable(shell(member).get(variable)))
+                .forEach(directory -> member.makeVolume(Path.of(directory)));
+    }
 
     /** Whether the member shows the record without a quorum. */
     default boolean hasApplied(Host member, int number) {

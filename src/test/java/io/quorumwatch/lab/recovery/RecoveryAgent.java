@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 /** The packaged agent with a state directory. Its names for the members are not the cluster's, so that a command cannot get by with them. */
 final class RecoveryAgent implements AutoCloseable {
 
-    private static final String JAVA_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:-UsePerfData";
+    private static final String JAVA_OPTIONS =
+            "-XX:TieredStopAtLevel=1 -XX:-UsePerfData -Dquorumwatch.skip-warm-up=true";
     private static final String ADDRESS = "127.0.0.1:9745";
 
     private final String configuration;
@@ -67,6 +68,13 @@ final class RecoveryAgent implements AutoCloseable {
     void restart() {
         close();
         agent = AgentProcess.run(configuration, JAVA_OPTIONS);
+    }
+
+    /** The next {@link #restart} has the state directory again. */
+    void restartWithoutState() {
+        close();
+        agent = AgentProcess.run(
+                configuration.replaceFirst("journal-directory: [^}]+", "journal-directory: none"), JAVA_OPTIONS);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorumwatch.lab.recovery;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.SystemUnderTest;
+import io.quorumwatch.lab.testbed.ServiceUser;
 import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
@@ -47,7 +48,9 @@ public record RecoveryLab(SystemUnderTest system, Consumer<Cluster> form, Path d
             if (drill.size() == 5) {
                 cluster.separateLogs();
             }
+            testbed.hosts().forEach(host -> host.runAs(new ServiceUser(testbed.files())));
             form.accept(cluster);
+            testbed.hosts().forEach(cluster::makeVolumes);
             try (RecoveryAgent agent = new RecoveryAgent(system.name(), cluster, logs.resolve("agent.log"));
                     Scene scene = new Scene(cluster, agent, line -> log.println(Instant.now() + " " + line))) {
                 scene.awaitHealthy();

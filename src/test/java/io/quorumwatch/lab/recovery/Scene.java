@@ -159,6 +159,20 @@ public final class Scene implements AutoCloseable {
         agent.restart();
     }
 
+    /** Replaces the agent with one that has seen nothing before now. */
+    public Undo useNewAgent() {
+        agent.restartWithoutState();
+        return agent::restart;
+    }
+
+    /** Checks whether the plan that was followed last has copied any data. */
+    public void expectCopies(boolean expected) {
+        List<String> keys = followed.get(followed.size() - 1).findValuesAsText("key");
+        if (keys.stream().anyMatch(key -> key.startsWith("copy-")) != expected) {
+            throw new IllegalStateException("the plan had the steps " + keys);
+        }
+    }
+
     /** Makes the hosts vanish from the network until a plan has fenced them. */
     public void unplug(List<Host> lost) {
         untilFenced = Undo.all(lost.stream().map(cluster.testbed()::unplug).toList());
@@ -230,6 +244,7 @@ public final class Scene implements AutoCloseable {
         }
         // Autopilot can remove a lost member before the command line asks.
         List<String> current = await(reason, options).findValuesAsText("key");
+        long startedAt = Time.now();
         paster.begin();
         for (JsonNode step : plan.path("steps")) {
             if (step.has("command")
@@ -245,6 +260,9 @@ public final class Scene implements AutoCloseable {
                 untilFenced = Undo.NOTHING;
                 workload.resume();
             }
+        }
+        if (workload.servedSince() > startedAt) {
+            log.accept("writes returned " + (workload.servedSince() - startedAt) + " ms after the first step");
         }
         followed.add(plan);
         return paster.lastOutputs();

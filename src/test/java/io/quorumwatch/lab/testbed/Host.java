@@ -11,8 +11,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +30,11 @@ public final class Host implements AutoCloseable {
     private final Path disk;
     private final Path log;
     private final Map<Integer, SSLContext> tlsPorts = new ConcurrentHashMap<>();
+
+    /** What even an empty disk has: the mount points, and their lost+found. */
+    private final Set<Path> permanent = ConcurrentHashMap.newKeySet();
+
+    private volatile @Nullable ServiceUser user;
     private volatile @Nullable Process process;
 
     /** Each host has a subnet of its own, so that all traffic between members is routed, and can be filtered, by the lab. */
@@ -95,12 +102,26 @@ public final class Host implements AutoCloseable {
         }
     }
 
+    /** Applies to the servers that start from now on. */
+    public void runAs(ServiceUser owner) {
+        user = owner;
+    }
+
+    /** Makes a directory on the disk a mount point with root's lost+found, as an ext4 volume is. */
+    public void makeVolume(Path directory) {
+        Path lostAndFound = directory.resolve("lost+found");
+        Commands.run("mountpoint -q %1$s || mount --bind %1$s %1$s; mkdir -p -m 700 %2$s", directory, lostAndFound);
+        Stream.iterate(lostAndFound, path -> !path.equals(disk), Path::getParent)
+                .forEach(permanent::add);
+    }
+
     public void start(List<String> command) {
         if (isRunning()) {
             throw new IllegalStateException(name + " is already running");
         }
         List<String> inside = new ArrayList<>(List.of("nsenter", "--net=/run/netns/" + namespace));
-        inside.addAll(command);
+        ServiceUser owner = user;
+        inside.addAll(owner == null ? command : owner.prepare(command, disk));
         process = launch(inside);
     }
 
@@ -209,7 +230,8 @@ public final class Host implements AutoCloseable {
     }
 
     public void wipeDisk() {
-        Commands.run("find %s -mindepth 1 -delete", disk);
+        String kept = permanent.stream().map(path -> " ! -path " + path).collect(Collectors.joining());
+        Commands.run("find %s -mindepth 1%s -delete", disk, kept);
     }
 
     @Override
