@@ -22,7 +22,7 @@ class PastedChecksTest {
 
     private static final long FIRST_ZXID = 0x1_0000_0001L;
     private static final long SEEN_ZXID = 0x1_0000_000aL;
-    private static final String COPY_DATA = "copy-data|copy-responding";
+    private static final String COPY_DATA = "copy-data";
 
     @TempDir
     Path directory;
@@ -217,7 +217,7 @@ class PastedChecksTest {
     @CsvSource({
         "consul, copy-data, the data, data",
         "vault, copy-data, the data/raft, data/raft",
-        "etcd, copy-responding, the data, data",
+        "etcd, copy-data, the data, data",
         "etcd, copy-wal, the log, wal",
         "zookeeper, copy-log, the log/version-2, log",
         "patroni, copy-received, the data/pg_wal, data/pg_wal"

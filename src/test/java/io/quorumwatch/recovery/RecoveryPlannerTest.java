@@ -64,7 +64,7 @@ class RecoveryPlannerTest {
                         "fence",
                         "take-snapshot",
                         "stop-survivors",
-                        "copy-responding",
+                        "copy-data",
                         "restore-snapshot",
                         "promote",
                         "promote");

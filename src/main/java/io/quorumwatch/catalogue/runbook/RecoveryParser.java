@@ -166,7 +166,8 @@ final class RecoveryParser {
             if (!enclosing.add(key) || ++parsedSteps > MAX_STEPS) {
                 throw name.invalid("steps that do not contain themselves, and at most " + MAX_STEPS + " in all");
             }
-            sequence.add(step(key, steps.getOrDefault(key, name), hasMember));
+            // The variants of a step, named KEY--VARIANT, share its key in a plan.
+            sequence.add(step(key.replaceFirst("--.+", ""), steps.getOrDefault(key, name), hasMember));
             enclosing.remove(key);
         }
         return List.copyOf(sequence);

@@ -106,7 +106,7 @@ recovery:
       on: source
       text: >-
         On {member}, take a backup. If you lack the time or room, you can skip this. Should the other members lose their data too, you then
-        have only your earlier backups.
+        have only your earlier backups. In any case, take any --force-new-cluster out of its settings, or its next start removes the others.
       run: &save mkdir -p "${BACKUP_DIR:?}" && ETCDCTL_ENDPOINTS={url} etcdctl snapshot save "$BACKUP_DIR/snapshot.db"
     # etcd serves clients only once it has had a leader.
     take-snapshot:
@@ -124,8 +124,8 @@ recovery:
         On {member}, start etcd if it is stopped, and wait until its log shows that it is holding elections. It serves no clients, but has then
         applied its WAL, except perhaps the last moment before a crash.
     # The command is that of the shared step. Only restore-files reads a copy.
-    copy-data: {steps: [copy-responding, copy-silent-others, copy-silent-source]}
-    copy-responding: &copy
+    copy-data: {steps: [copy-data--responding, copy-data--silent-others, copy-data--silent-source]}
+    copy-data--responding: &copy
       on: survivors
       if: leader-changes
       text: >-
@@ -139,8 +139,8 @@ recovery:
       otherwise: >-
         The copy failed. If BACKUP_DIR has subdirectories from an earlier attempt, rename and keep them, because they may have the only
         original data. Correct any other error above, and repeat this step. Or skip it, at the risk that it names.
-    copy-silent-others: {<<: *copy, on: others, if: [], unless: leader-changes}
-    copy-silent-source:
+    copy-data--silent-others: {<<: *copy, on: others, if: [], unless: leader-changes}
+    copy-data--silent-source:
       <<: *copy
       on: source
       if: []
