@@ -63,7 +63,7 @@ causes:
     proof: The resolver's error, for all members or for one that still responds.
     explains: *agent
     remedy:
-      brief: Check DNS on the agent's host with `getent hosts {host}`.
+      brief: Check DNS on the agent's host with `getent hosts {host}`. If other names resolve, check that the {term:members} run.
       step: >-
         Check DNS on the agent's host with `getent hosts {host}` and /etc/resolv.conf. Clients that use the same resolver may be affected too.
         If other names resolve, check that {member} is running: a container's name ends with it.
