@@ -1,5 +1,6 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -16,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Keeps the warnings that follow from one member's absence out of the incident while {@code member-down} is pending, and while that member
@@ -58,14 +60,45 @@ final class AbsenceWait {
                 .toList();
         pending.forEach(member ->
                 absences.compute(member, (same, known) -> new Absence(known == null ? now : known.from(), now)));
+        List<Verdict> released = releasedByOutage(file, pending, firing, reported);
         boolean tolerated = pending.size() <= 1
+                && released.isEmpty()
                 && firing.stream().noneMatch(each -> Condition.MEMBER_DOWN.isOf(each) && !each.recovering())
                 && (readiness.ready() || !state.timeline().isDown());
         held = firing.stream()
                 .filter(each -> tolerated && !reported.test(each) && waits(each, state, now))
                 .map(Verdict::topic)
                 .toList();
-        return firing.stream().filter(each -> !held.contains(each.topic())).toList();
+        return Stream.concat(firing.stream().filter(each -> !held.contains(each.topic())), released.stream())
+                .toList();
+    }
+
+    /** An absence that was part of an outage stays in its incident, which would otherwise resolve with that member still down. */
+    private static List<Verdict> releasedByOutage(
+            CaseFile file, List<String> pending, List<Verdict> firing, Predicate<Verdict> reported) {
+        boolean outage = file.state().timeline().isDown()
+                && firing.stream()
+                        .anyMatch(each -> each.severity().pages() && !each.recovering() && reported.test(each));
+        return pending.stream()
+                .flatMap(member -> Stream.ofNullable(file.verdicts().of(Condition.MEMBER_DOWN, member)))
+                .filter(down -> outage || reported.test(down))
+                .map(AbsenceWait::asWarning)
+                .toList();
+    }
+
+    private static Verdict asWarning(Verdict pending) {
+        return new Verdict(
+                pending.watched(),
+                pending.concern(),
+                pending.condition(),
+                pending.subject(),
+                VerdictState.FIRING,
+                VerdictState.PENDING,
+                Severity.WARNING,
+                pending.at(),
+                pending.since(),
+                pending.reason(),
+                pending.evidence());
     }
 
     private static boolean isPending(CaseFile file, String member) {

@@ -126,6 +126,25 @@ class LongerWaitsTest {
     }
 
     @Test
+    void aMemberThatStaysAbsentAfterAnOutageKeepsItsIncidentOpen() {
+        watch(ABSENCE);
+        inject("stopped");
+        run(60);
+        etcd.repair();
+        etcd.stop(2);
+        run(120);
+        assertThat(changes).noneMatch(Incident::resolved);
+        assertThat(evaluation.incident().conditions())
+                .filteredOn(each -> each.firing() && each.condition().equals("member-down"))
+                .map(IncidentCondition::subject)
+                .containsExactly("m2");
+
+        etcd.repair();
+        run(60);
+        assertThat(evaluation.incident().resolved()).isTrue();
+    }
+
+    @Test
     void slowRebootsOfOneMemberAfterAnotherOpenNoIncident() {
         watch(ABSENCE);
         for (int member : List.of(2, 1, 0)) {

@@ -31,12 +31,14 @@ class ObservedEvidenceTest {
     void anEmptyQuorumOfZooKeeperPagesAndIsNotStartedAgain() {
         Replayed replayed = Replayed.of("recordings/zookeeper/empty-quorum");
 
-        assertThat(replayed.incidents().stream().map(each -> leading(each).firstStep().text()))
+        assertThat(replayed.incidents().stream()
+                        .map(each -> leading(each).firstStep().text()))
                 .anyMatch(step -> step.contains("start none"));
         assertThat(replayed.healthBetween(45, 65)).containsOnly(HealthStatus.NOT_READY);
         assertThat(replayed.incidentAt(45).severity().pages()).isTrue();
         assertThat(leading(replayed.incidentAt(60)).firstStep().text()).startsWith("Stop zookeeper-1");
-        assertThat(leading(replayed.incidentAt(Replayed.END)).firstStep().text()).contains("do not start it");
+        assertThat(leading(replayed.incidentAt(Replayed.END)).firstStep().text())
+                .contains("do not start it");
     }
 
     @Test
