@@ -21,6 +21,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A host restarts while a group that it has added pages a mock of PagerDuty. */
 @Tag("slow")
@@ -55,8 +57,10 @@ class RestartedHostVertxTest {
         world.undeploy();
     }
 
-    @Test
-    void thePageStaysOpenThroughRestartsUntilTheGroupRecovers() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"running", "starting"})
+    void thePageStaysOpenThroughRestartsUntilTheGroupRecovers(String lifecycle) throws Exception {
+        world.member("n1", () -> reply("follower", null).put("lifecycle", lifecycle));
         restartAndWait();
         addTheGroup();
         run(60);

@@ -312,7 +312,9 @@ final class ClusterFamilies {
         if (spare.isPresent()) {
             samples.add(spare.getAsInt(), cluster.name());
         } else if (margin != null && margin.state() != VerdictState.UNKNOWN) {
-            number(margin, Figures.FAILURE_TOLERANCE).ifPresent(value -> samples.add(value, cluster.name()));
+            // Voters can stay connected while none of them serves.
+            number(margin, Figures.FAILURE_TOLERANCE)
+                    .ifPresent(value -> samples.add(cluster.isDown(now) ? 0 : value, cluster.name()));
         }
     }
 

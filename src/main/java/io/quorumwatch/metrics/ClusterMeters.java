@@ -227,6 +227,10 @@ final class ClusterMeters {
         return state == null ? OptionalInt.empty() : new Providers(state, now).spare();
     }
 
+    boolean isDown(Instant now) {
+        return state != null && state.service(now).fails();
+    }
+
     /** How often each condition has entered each state, by the state's ordinal. */
     Map<String, long[]> transitions() {
         return transitions;
