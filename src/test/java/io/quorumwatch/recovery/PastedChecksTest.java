@@ -275,5 +275,12 @@ class PastedChecksTest {
         program("pg_waldump", "echo " + dump);
 
         assertThat(passes(plan, "check-not-ahead")).isEqualTo(passes);
+        RecoveryAdvice withCopies = new LossyCluster("patroni", 3)
+                .stop("m0")
+                .waits("m1", 1000)
+                .waits("m2", 1000)
+                .pass()
+                .advise(new RecoveryRequest(List.of("m0"), List.of("m2"), "m1", false, false));
+        assertThat(passes(withCopies, "check-hidden-wal")).isEqualTo(dump.contains("could not find"));
     }
 }

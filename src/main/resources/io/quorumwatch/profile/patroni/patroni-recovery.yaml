@@ -21,8 +21,8 @@ recovery:
       links: &failover {Patroni's procedure: "https://patroni.readthedocs.io/en/latest/rest_api.html"}
       untested: *untested
       preconditions: {data: check-wal}
-      steps: [client, check-setup, expect-alerts, hold, fence, without-copies, with-copies, check-wal, fail-over, await-primary, grow,
-              update-agent, release, go-back-to-copies]
+      steps: [client, check-setup, expect-alerts, hold, fence, without-copies, with-copies, check-wal, after-copies, fail-over,
+              await-primary, grow, update-agent, release, go-back-to-copies]
     lost-dcs:
       summary: Start an empty DCS, and let {source} fill it. If the DCS has a survivor, recover the DCS instead, which stops no node.
       links: {Patroni's FAQ: "https://patroni.readthedocs.io/en/latest/faq.html"}
@@ -59,6 +59,7 @@ recovery:
     without-copies: {for: source, if: source-has-all, steps: [check-not-ahead, no-way-back]}
     # A node that starts can win the free lock, and Patroni then rewinds the others. So the copies come first.
     with-copies: {for: source, unless: source-has-all, steps: [copy-replicas, copy-received, copy-stopped, start-intact, compare]}
+    after-copies: {for: source, unless: source-has-all, steps: [check-hidden-wal]}
     go-back-to-copies: {for: source, unless: source-has-all, steps: [go-back]}
     # A replica that has restarted can have WAL that neither its API nor the agent shows. So its files must have no later timeline, and no
     # record after the source's position. Any other error of pg_waldump proves nothing.
@@ -76,7 +77,8 @@ recovery:
         { echo "$found" | grep -qE 'could not find (a valid record|file)' || { echo "$found"; false; }; }
       otherwise: >-
         {member} may have writes that {source} lacks, so do not go on with this plan. Correct any error above, and repeat this step. If it
-        still fails, ask for a new plan with {member} in --intact, which first copies every survivor.
+        still fails, ask for a new plan with {member} in --intact, which first copies every survivor. If a WAL record (rmgr: ...) was
+        printed, {member} has the newest data, so name it in --from too.
     no-way-back:
       text: >-
         Note that this plan copies no data, so there is no going back once {source} is promoted. For a plan with copies, which takes
@@ -111,6 +113,21 @@ recovery:
         {member} shows no position, or its WAL ends before position {highest-position}, which the agent saw on {highest-survivor}. Look for
         that WAL in pg_wal on {highest-survivor}, whose volume may not be mounted, and in your archive. If another survivor has it, ask for
         a new plan with that survivor in --from. Otherwise go on with the next step: that accepts the loss of the missing writes.
+    # The step compare has shown that the source has both reported positions, so this reads on from the higher one.
+    check-hidden-wal:
+      on: others
+      text: On {member}, check that its files have no further WAL, which a restart can hide.
+      run: >-
+        own=$(curl -fsS -m 10 $CURL_TLS {url}/patroni) && chosen=$(curl -fsS -m 10 $CURL_TLS {source.url}/patroni) &&
+        highest() { echo "$1" | grep -oE "$2"'": *[0-9]+' | grep -oE '[0-9]+' | sort -n | tail -n 1; } &&
+        at=$(highest "$own $chosen" location) && test -n "$at" &&
+        found=$(LC_ALL=C "$(sed 's,/postgres .*,,' "${DATA_DIR:?}/postmaster.opts")/pg_waldump" --path="$DATA_DIR/pg_wal"
+        --timeline="$(highest "$own" timeline)" --start="$(printf %X/%X $((at >> 32)) $((at % 4294967296)))" --limit=1 2>&1 || true) &&
+        { echo "$found" | grep -qE 'could not find (a valid record|file)' || { echo "$found"; false; }; }
+      otherwise: >-
+        If a WAL record (rmgr: ...) was printed, {member} may have writes that {source} lacks, so ask for a new plan with {member} in --from.
+        If that plan stops too, or no record was printed, compare their WAL with pg_waldump, and go on only if {source} has the writes
+        to keep.
     start-intact:
       on: survivors
       unless: in-group
