@@ -1,5 +1,7 @@
 package io.quorumwatch.config;
 
+import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.Locale;
@@ -86,5 +88,12 @@ public final class UrlHost {
     /** The encoded path; empty without a URL, and for an event bus address. */
     public static String path(@Nullable URI url) {
         return url == null || url.isOpaque() ? "" : url.getRawPath();
+    }
+
+    /** Whether a URL, or a host with a port, names a loopback address. Resolves no name. */
+    public static boolean isLoopback(String address) {
+        String host = origin(withScheme(address, false)).map(UrlHost::host).orElse("");
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
+        return literal == null ? host.equalsIgnoreCase("localhost") : literal.isLoopbackAddress();
     }
 }

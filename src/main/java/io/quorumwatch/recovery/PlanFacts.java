@@ -8,6 +8,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.recovery.Survey.Member;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,7 +31,7 @@ record PlanFacts(Survey survey, Data data) {
         if (losesWrites && loss != Loss.NO_SURVIVOR) {
             facts.add(
                     gap() + " More may be lost, because members can acknowledge writes after the agent's last scrape.");
-            if (mayLagBehindLost()) {
+            if (mayLagBehindLost() || isBackupNewerThanKnowledge(cluster)) {
                 facts.add("A backup may have writes that no survivor has, so check that before you begin. "
                         + backup(cluster));
             }
@@ -85,7 +86,9 @@ record PlanFacts(Survey survey, Data data) {
                     + highest.name() + ".";
         }
         return choice
-                + (Survey.areComparable(survivors, data) && !source.hasFallen() ? ", which has the newest data." : ".");
+                + (Survey.areComparable(survivors, data) && !source.hasFallen()
+                        ? ", which shows the newest data."
+                        : ".");
     }
 
     private Optional<String> position(Member member) {
@@ -144,10 +147,22 @@ record PlanFacts(Survey survey, Data data) {
                         : member.known().position());
     }
 
-    private String backup(ClusterSnapshot cluster) {
+    /** The cluster may have gone on without the survivors while the agent was away. */
+    private boolean isBackupNewerThanKnowledge(ClusterSnapshot cluster) {
+        Instant backup = newestBackup(cluster).orElse(Instant.MIN);
+        return survey.where(Member::lost).stream()
+                .flatMap(member -> Stream.ofNullable(member.known().seenAt()))
+                .allMatch(backup::isAfter);
+    }
+
+    private static Optional<Instant> newestBackup(ClusterSnapshot cluster) {
         return cluster.table().entries(ClusterOptions.Backup.CONDITION).stream()
                 .flatMap(entry -> Stream.ofNullable(entry.verdict().time(Figures.LAST_BACKUP_AT)))
-                .max(Comparator.naturalOrder())
+                .max(Comparator.naturalOrder());
+    }
+
+    private String backup(ClusterSnapshot cluster) {
+        return newestBackup(cluster)
                 .map(at -> "The newest backup is "
                         + survey.age(at) + " old, from "
                         + Survey.time(at) + ", as far as the agent knows.")

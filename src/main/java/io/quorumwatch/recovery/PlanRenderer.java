@@ -7,6 +7,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Group;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Step;
 import io.quorumwatch.catalogue.runbook.ShellText;
+import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.recovery.Survey.Member;
 import io.quorumwatch.state.ClusterState;
@@ -20,12 +21,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a plan's steps into instructions for one cluster. What the agent does not know becomes a shell variable. */
 final class PlanRenderer {
 
     private static final String SOURCE = "source.";
+    private static final String LOOPBACK_HINT =
+            ". Its present one is loopback, so choose one that other hosts reach, and put that in its settings too";
 
     /** A profile that is older than these placeholders may have values with the same names. */
     private static final List<String> OVERRIDABLE =
@@ -205,7 +209,7 @@ final class PlanRenderer {
             case "cluster" -> state.plan().watched();
             case "name" -> isNamedById(known) ? null : known.name();
             case "id" -> known.id() != null || !book.data().identityIsId() ? known.id() : known.identity();
-            case "address" -> member.survives() && member.address() != null ? member.address() : known.address();
+            case "address" -> isUnreachable(member) ? null : address(member);
             case "position" -> String.valueOf(member.highestPosition());
             case "highest-position" -> String.valueOf(highest.highestPosition());
             case "highest-survivor" -> highest.name();
@@ -238,12 +242,30 @@ final class PlanRenderer {
         }
         String kind = name.toUpperCase(Locale.ROOT);
         String meaning = book.variables()
-                .getOrDefault(kind, "the " + name + " of {member}")
-                .replace("{member}", ShellText.oneLine(member.name()));
+                        .getOrDefault(kind, "the " + name + " of {member}")
+                        .replace("{member}", ShellText.oneLine(member.name()))
+                + (name.equals("address") && isUnreachable(member) ? LOOPBACK_HINT : "");
         String variable = kind + "_" + member.name().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
         while (!unknown.computeIfAbsent(variable, unused -> meaning).equals(meaning)) {
             variable += "_";
         }
         return variable;
+    }
+
+    private static @Nullable String address(Member member) {
+        return member.survives() && member.address() != null
+                ? member.address()
+                : member.known().address();
+    }
+
+    /** No replacement on another host could join a survivor at a loopback address. */
+    private boolean isUnreachable(Member member) {
+        String own = address(member);
+        return member.survives()
+                && own != null
+                && UrlHost.isLoopback(own)
+                && survey.where(Member::lost).stream()
+                        .flatMap(lost -> Stream.ofNullable(address(lost)))
+                        .anyMatch(other -> !UrlHost.isLoopback(other));
     }
 }

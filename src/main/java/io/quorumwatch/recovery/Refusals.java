@@ -155,8 +155,10 @@ final class Refusals {
         }
         if (failedDcs != null && !survey.survivors().isEmpty()) {
             return Optional.of(Refusal.DCS_DOWN.because(
-                    "The DCS is down. Repair it first, and stop no member; `quorumwatch explain " + failedDcs
-                            + "` says how. If all its data is gone for good, add --lost-dcs."));
+                    "The agent sees the DCS as down. Repair it first, and stop no member; `quorumwatch explain "
+                            + failedDcs
+                            + "` says how. If the members still reach it, restore the agent's access instead."
+                            + " If all its data is gone for good, add --lost-dcs."));
         }
         return when(
                 dcsUnreachable,

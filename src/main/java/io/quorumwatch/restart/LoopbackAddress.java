@@ -1,6 +1,5 @@
 package io.quorumwatch.restart;
 
-import io.netty.util.NetUtil;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
@@ -8,7 +7,6 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook.Precondition;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -20,12 +18,12 @@ record LoopbackAddress(ClusterState state, ObservedMember target, List<ObservedM
     /** Empty unless the target is a serving voter with such an address, and another voter has a different kind. */
     Optional<String> refusal() {
         return address(target)
-                .filter(own -> isLoopback(own)
+                .filter(own -> UrlHost.isLoopback(own)
                         && voters.contains(target)
                         && state.serving(target.name(), now).serves()
                         && voters.stream()
                                 .flatMap(voter -> address(voter).stream())
-                                .anyMatch(other -> !isLoopback(other))
+                                .anyMatch(other -> !UrlHost.isLoopback(other))
                         && listsRaftAddresses())
                 .map(own -> "The member list has " + target.name() + " at the loopback address " + own
                         + ", which other hosts cannot reach, so its restart can stop the cluster. " + correction()
@@ -59,13 +57,5 @@ record LoopbackAddress(ClusterState state, ObservedMember target, List<ObservedM
                 .flatMap(List::stream)
                 .filter(peer -> peer.id().equals(member.identity()) && peer.peerUrl() != null)
                 .findFirst();
-    }
-
-    private static boolean isLoopback(String address) {
-        String host = UrlHost.origin(UrlHost.withScheme(address, false))
-                .map(UrlHost::host)
-                .orElse("");
-        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
-        return literal == null ? host.equalsIgnoreCase("localhost") : literal.isLoopbackAddress();
     }
 }

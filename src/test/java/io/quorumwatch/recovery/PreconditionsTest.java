@@ -134,7 +134,7 @@ class PreconditionsTest {
 
         assertThat(String.join(" ", byReport.facts()))
                 .contains("add --from m1", "m1 reports WAL position 995, but the agent saw it at 1090")
-                .doesNotContain("has the newest data");
+                .doesNotContain("the newest data");
         assertThat(command(byReport, "check-wal"))
                 .contains("needed=1090;", "which the agent saw on m1", "accepts the loss");
         assertThat(command(chosen, "fail-over")).endsWith("node-1");

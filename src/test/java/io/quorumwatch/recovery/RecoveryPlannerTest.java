@@ -306,7 +306,10 @@ class RecoveryPlannerTest {
                             .filteredOn(step -> step.key().matches("copy-replicas|copy-stopped"))
                             .flatMap(Step::members)
                             .containsExactly("m1", "m2");
-                    assertThat(keys(plan)).endsWith("go-back").doesNotContain("no-way-back");
+                    assertThat(keys(plan))
+                            .containsSubsequence("check-hidden-wal", "fail-over")
+                            .endsWith("go-back")
+                            .doesNotContain("no-way-back");
                 });
     }
 
@@ -348,6 +351,33 @@ class RecoveryPlannerTest {
                         .lost("m0", "m1")
                         .facts())
                 .anyMatch(fact -> fact.matches("A backup may have .* The newest backup is 2 h.*"));
+    }
+
+    @Test
+    void mentionsABackupThatIsNewerThanTheLastScrapeOfTheLostMembers() {
+        LossyCluster cluster = withOneSurvivor("etcd")
+                .pass()
+                .pass()
+                .reports(
+                        ClusterOptions.Backup.CONDITION,
+                        null,
+                        VerdictState.OK,
+                        Map.of("last_backup_at", "2026-05-01T12:00:20Z"));
+
+        assertThat(cluster.lost("m0", "m1").facts()).anyMatch(fact -> fact.startsWith("A backup may have"));
+    }
+
+    @Test
+    void asksForAnotherAddressThanASurvivorsLoopback() {
+        LossyCluster cluster = new LossyCluster("etcd", 3);
+        cluster.list().set(2, new Peer("a2", "node-2", false, "http://localhost:2380"));
+        RecoveryAdvice plan = cluster.leads("m0", POSITION)
+                .pass()
+                .stop("m0", "m1")
+                .waits("m2", POSITION)
+                .lost("m0", "m1");
+
+        assertThat(plan.variables().get("ADDRESS_M2")).contains("loopback");
     }
 
     @Test
