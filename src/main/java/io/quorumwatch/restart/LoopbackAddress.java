@@ -34,7 +34,7 @@ record LoopbackAddress(ClusterState state, ObservedMember target, List<ObservedM
     private String correction() {
         return withPeerUrl(target)
                 .map(peer ->
-                        "Run `etcdctl member update " + peer.id() + " --peer-urls=URL` with a URL that its peers reach."
+                        "Fix it with `member update " + peer.id() + " --peer-urls=URL` with a URL that its peers reach."
                                 + " If it does not listen there, correct its --listen-peer-urls and restart it.")
                 .orElse(
                         "Remove it from the member list (`operator raft remove-peer`), stop it, and wait until the others have a leader."
