@@ -186,6 +186,15 @@ public record RestartPolicy(
                 : catalogue.entry(condition).worsenedByRestart();
     }
 
+    /** How to correct a voter's loopback address; empty if the profile's member list does not show where peers connect. */
+    public static String loopbackCorrection(Catalogue catalogue) {
+        return catalogue.runbook().stream()
+                .map(file -> file.get("restart-advice").get("loopback-address"))
+                .filter(node -> !node.isAbsent())
+                .map(ProfileNode::text)
+                .reduce("", (inherited, own) -> own);
+    }
+
     /** Throws the profile's usual error if a warning names a role that the profile does not have. */
     public static void validateRoles(ProfileNode file, Collection<String> roles) {
         for (ProfileNode item : file.get("restart-advice").get("warn").items()) {
@@ -209,7 +218,7 @@ public record RestartPolicy(
         for (ProfileNode file : catalogue.runbook()) {
             ProfileNode section = file.get("restart-advice");
             section.allowOnly(
-                    "ignore", "refuse", "repair", "warn", "settings", "needs-dcs", "reads-without-leader", "shard");
+                    "ignore", "refuse", "repair", "warn", "settings", "needs-dcs", "reads-without-leader", "shard", "loopback-address");
             shard = section.has("shard") ? signal(section.get("shard"), catalogue) : shard;
             if (section.has("reads-without-leader")) {
                 reads = reads(section.get("reads-without-leader"), catalogue);
@@ -240,7 +249,9 @@ public record RestartPolicy(
             }
             section.get("repair").items().forEach(item -> repairs.add(repair(item, catalogue)));
         }
-        return new RestartPolicy(
+        // An invalid text must fail when the profile loads, and not in a refusal.
+loopbackCorrection(catalogue);
+return new RestartPolicy(
                 Set.copyOf(ignored),
                 List.copyOf(refusals),
                 List.copyOf(repairs),

@@ -1,5 +1,7 @@
 package io.quorumwatch.restart;
 
+import java.util.Objects;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
@@ -24,28 +26,17 @@ record LoopbackAddress(ClusterState state, ObservedMember target, List<ObservedM
                         && voters.stream()
                                 .flatMap(voter -> address(voter).stream())
                                 .anyMatch(other -> !UrlHost.isLoopback(other))
-                        && listsRaftAddresses())
+                        && !correction().isEmpty())
                 .map(own -> "The member list has " + target.name() + " at the loopback address " + own
                         + ", which other hosts cannot reach, so its restart can stop the cluster. " + correction()
                         + " That correction needs no approval, and ends this refusal.");
     }
 
-    /** Only etcd lists peer URLs, and can change one in place. */
     private String correction() {
-        return withPeerUrl(target)
-                .map(peer ->
-                        "Fix it with `member update " + peer.id() + " --peer-urls=URL` with a URL that its peers reach."
-                                + " If it does not listen there, correct its --listen-peer-urls and restart it.")
-                .orElse(
-                        "Remove it from the member list (`operator raft remove-peer`), stop it, and wait until the others have a leader."
-                                + " Then correct the address that it advertises, move its Raft data aside, and let it join them again.");
+        return RestartPolicy.loopbackCorrection(state.plan().catalogue())
+                .replace("{id}", Objects.requireNonNullElse(target.identity(), "ID"));
     }
 
-    /** Elsewhere the list may have other addresses, or be one server's own configuration, as in ZooKeeper. */
-    private boolean listsRaftAddresses() {
-        return RecoveryBook.of(state.plan().catalogue()).plans().values().stream()
-                .anyMatch(plan -> plan.preconditions().containsKey(Precondition.ADDRESSES));
-    }
 
     private static Optional<String> address(ObservedMember member) {
         return Optional.ofNullable(member.status().attributes().get(Plan.LISTED_ADDRESS))

@@ -118,7 +118,7 @@ class ProbedRestartAdviceTest {
                 .toList());
 
         assertThat(advice().safe()).isEqualTo(safe);
-        assertThat(advice().message().matches(".*Fix it.*member update id-b .* needs no approval.*"))
+        assertThat(advice().message().matches(".*Fix it.*etcdctl member update id-b .* needs no approval.*"))
                 .isEqualTo(!safe);
     }
 

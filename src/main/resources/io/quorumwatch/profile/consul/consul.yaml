@@ -103,6 +103,9 @@ peers:
   refreshed-every: 20s
 
 restart-advice:
+  loopback-address: >-
+    Remove it from the member list (`consul operator raft remove-peer`), stop it, and wait until the others have a leader. Then correct the
+    address that it advertises, move its Raft data aside, and let it join them again.
   warn: [{signal: leads, message: "To avoid an election without it, run `consul operator raft transfer-leader` first (Consul 1.15 or later), and ask again."}]
   reads-without-leader:
     signal: commit-index

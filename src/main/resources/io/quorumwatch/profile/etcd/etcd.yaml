@@ -178,6 +178,9 @@ charts:
   database: {title: Database size, signal: database-bytes, unit: bytes}
 
 restart-advice:
+  loopback-address: >-
+    Fix it with `etcdctl member update {id} --peer-urls=URL`, using a URL that its peers reach. If it does not listen there, correct its
+    --listen-peer-urls and restart it.
   # Followers keep reporting a link that silently drops packets, until an election uses it.
   warn:
     - signal: leads

@@ -105,6 +105,9 @@ peers:
   refreshed-every: 1m
 
 restart-advice:
+  loopback-address: >-
+    Remove it from the member list (`nomad operator raft remove-peer`), stop it, and wait until the others have a leader. Then correct the
+    address that it advertises, move its Raft data aside, and let it join them again.
   warn: [{signal: leads, message: "To avoid an election without it, run `nomad operator raft transfer-leadership -peer-id=ID` first, and ask again."}]
   reads-without-leader:
     signal: commit-index

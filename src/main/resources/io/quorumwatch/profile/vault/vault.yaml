@@ -138,6 +138,9 @@ charts:
   commits: {title: Entries committed per second, rate: commit-index}
 
 restart-advice:
+  loopback-address: >-
+    Remove it from the member list (`vault operator raft remove-peer`), stop it, and wait until the others have a leader. Then correct the
+    address that it advertises, move its Raft data aside, and let it join them again.
   refuse:
     - signal: license-terminated
       protects-data: true
