@@ -281,6 +281,7 @@ class PastedChecksTest {
                 .waits("m2", 1000)
                 .pass()
                 .advise(new RecoveryRequest(List.of("m0"), List.of("m2"), "m1", false, false));
-        assertThat(passes(withCopies, "check-hidden-wal")).isEqualTo(dump.contains("could not find"));
+        assertThat(passes(withCopies, "check-hidden-wal"))
+                .isEqualTo(lastTimeline == 2 && dump.contains("could not find"));
     }
 }

@@ -32,8 +32,8 @@ recovery:
           follow the link.
         paused: *paused
       preconditions: {data: check-wal}
-      steps: [client, check-setup, expect-alerts, hold, fence, compare, check-wal, stop-source, stop-others, copy-data,
-              start-dcs, start-source, await-primary, start-others, grow, update-agent, release, go-back]
+      steps: [client, check-setup, expect-alerts, hold, fence, compare, check-wal, check-hidden-wal, stop-source, stop-others,
+              copy-data, start-dcs, start-source, await-primary, start-others, grow, update-agent, release, go-back]
     find-newest:
       summary: >-
         Start PostgreSQL on every survivor, and ask again in a minute. If that changes nothing, compare the timeline and xlog that each
@@ -116,11 +116,13 @@ recovery:
     # The step compare has shown that the source has both reported positions, so this reads on from the higher one.
     check-hidden-wal:
       on: others
-      text: On {member}, check that its files have no further WAL, which a restart can hide.
+      text: On {member}, check that its files have no further WAL or timeline, which a restart can hide.
       run: >-
         own=$(curl -fsS -m 10 $CURL_TLS {url}/patroni) && chosen=$(curl -fsS -m 10 $CURL_TLS {source.url}/patroni) &&
         highest() { echo "$1" | grep -oE "$2"'": *[0-9]+' | grep -oE '[0-9]+' | sort -n | tail -n 1; } &&
         at=$(highest "$own $chosen" location) && test -n "$at" &&
+        last=$(ls "${DATA_DIR:?}/pg_wal/" | grep -E '^[0-9A-F]{24}$' | tail -n 1 | cut -c 1-8) &&
+        test $((0x0$last)) -eq "$(highest "$chosen" timeline)" &&
         found=$(LC_ALL=C "$(sed 's,/postgres .*,,' "${DATA_DIR:?}/postmaster.opts")/pg_waldump" --path="$DATA_DIR/pg_wal"
         --timeline="$(highest "$own" timeline)" --start="$(printf %X/%X $((at >> 32)) $((at % 4294967296)))" --limit=1 2>&1 || true) &&
         { echo "$found" | grep -qE 'could not find (a valid record|file)' || { echo "$found"; false; }; }
