@@ -144,7 +144,10 @@ class OwnMemberVertxTest {
     void aDeposedLeaderStaysReadyWithItsOwnProposals() throws Exception {
         start(Setup.VOTERS, reply("leader", "n1", "n2", "n3"));
         replyWith(reply("follower", "n2", "n2").put("pending_proposals", 3).put("oldest_wait_seconds", 60));
+        assertSilentFor(20);
 
+        // The new leader has committed some entries, and the group is idle again.
+        replyWith(world.writing(reply("follower", "n2", "n2")).put("pending_proposals", 3));
         assertSilentFor(20);
     }
 

@@ -82,7 +82,7 @@ public final class RaftReply {
         return this;
     }
 
-    /** Sets how many proposals wait to be committed. */
+    /** Sets how many entries of the member's log wait to be committed, also on a follower. */
     public RaftReply setPendingProposals(long count) {
         json.put("pending_proposals", count);
         return this;

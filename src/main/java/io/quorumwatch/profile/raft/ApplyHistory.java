@@ -24,19 +24,19 @@ final class ApplyHistory {
     private @Nullable String leader;
     private @Nullable Instant waitingSince;
 
-    /** Where its log ended when it stopped leading. Nobody may ever commit those proposals. */
-    private double endAsLeader = Double.NaN;
+    /** How many pending proposals remain from its time as the leader. Nobody may ever commit those. */
+    private double abandoned;
 
     /** Records a reply, and adds {@link #APPLYING} and {@link SelfReport#ENTRIES_WAITING} to its signals. */
     void accept(Reply reply, Instant now, Signals.Builder signals) {
         double index = reply.number(reply.has("applied_index") ? "applied_index" : "commit_index");
-        double end =
-                reply.number("commit_index") + (reply.has("pending_proposals") ? reply.number("pending_proposals") : 0);
-        endAsLeader = led || end == endAsLeader ? end : Double.NaN;
+        double pending = reply.has("pending_proposals") ? reply.number("pending_proposals") : 0;
+        abandoned = led ? pending : Math.min(abandoned, pending);
+        double end = reply.number("commit_index") + pending - abandoned;
         appliedAt = index > applied ? now : appliedAt;
         String follows = reply.leads() ? null : reply.id("leader");
         boolean continues = index == applied && follows != null && follows.equals(leader);
-        waitingSince = Instants.since(continues ? waitingSince : null, index < end && end != endAsLeader, now);
+        waitingSince = Instants.since(continues ? waitingSince : null, index < end, now);
         applied = index;
         led = reply.leads();
         leader = follows;
