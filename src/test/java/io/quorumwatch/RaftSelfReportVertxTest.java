@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.testing.MockReceiver;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -122,6 +125,17 @@ class RaftSelfReportVertxTest {
     }
 
     @Test
+    void aGroupThatHasALeaderButNoRunningMemberPages() throws Exception {
+        start();
+        world.member("n1", () -> leader("n2", "n3").put("lifecycle", "starting"));
+        Stream.of("n2", "n3")
+                .forEach(name -> world.member(name, () -> follower().put("lifecycle", "starting")));
+        world.run(45);
+
+        assertOneMessage("(page): orders is down: n1, n2 and n3 are still starting");
+    }
+
+    @Test
     void anotherLifecycleIsIgnoredAndAnErrorGetsNoGrace() throws Exception {
         start();
         world.member("n2", () -> follower().put("lifecycle", "paused"));
@@ -153,6 +167,27 @@ class RaftSelfReportVertxTest {
         assertThat(world.get("/metrics")).contains("quorumwatch_failure_tolerance{watched=\"orders\"} 0");
         assertThat(world.advice("n1").getMap()).containsEntry("safe", applies);
         assertThat(world.advice("n2").getMap()).containsEntry("safe", false);
+    }
+
+    @Test
+    void aRelapseNeverHasTheStartOfTheOutageBefore() throws Exception {
+        start();
+        world.member("n1", () -> leader("n2", "n3").put("oldest_wait_seconds", 6));
+        world.run(30);
+        world.member("n1", () -> leader("n2", "n3"));
+        world.run(10);
+        Instant served = world.time.wall().minusSeconds(8);
+        world.incidents.clear();
+        for (String name : List.of("n1", "n2", "n3")) {
+            world.member(name, () -> JsonObject.of("error", "closed"));
+        }
+        world.run(20);
+
+        assertThat(world.incidents)
+                .flatExtracting(Incident::facts)
+                .filteredOn(fact -> fact.kind() == IncidentFact.Kind.OUTAGE)
+                .isNotEmpty()
+                .allMatch(fact -> fact.since().isAfter(served));
     }
 
     @Test

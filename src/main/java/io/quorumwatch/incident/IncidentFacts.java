@@ -109,7 +109,7 @@ final class IncidentFacts {
             return known.filter(fact -> impact != null && impact.service() == Impact.Service.UNKNOWN);
         }
         List<ServiceTimeline.Period> outages = state.timeline().outages();
-        return outages.isEmpty() || !state.timeline().isDown()
+        return outages.isEmpty() || !state.timeline().isDown() || hasServedSince(outages.get(outages.size() - 1))
                 ? known
                 : Optional.of(new IncidentFact(
                         Kind.OUTAGE,
@@ -117,6 +117,13 @@ final class IncidentFacts {
                         List.of(),
                         outages.get(outages.size() - 1).from(),
                         null));
+    }
+
+    /** In its first moments an outage is too short to be listed, and the latest one is then its predecessor. */
+    private boolean hasServedSince(ServiceTimeline.Period outage) {
+        return state.timeline().periods().stream()
+                .anyMatch(period -> period.kind() == ServiceTimeline.Kind.SERVING
+                        && period.until().isAfter(outage.until()));
     }
 
     /** A failure keeps its start when the agent restarts, and when another witness changes what the agent concludes from it. */

@@ -72,12 +72,10 @@ final class ServiceEvidence {
 
     /**
      * A load balancer's own state is unknown, but the member that answered through it is evidence for the cluster. So is a member that is
-     * starting or stopping, unless the agent speaks for that member alone.
+     * starting or stopping, as long as clients have another member to use.
      */
     private boolean isSound(ObservedMember member) {
-        boolean witness = member.loadBalanced()
-                || (SelfReport.transition(member) != null
-                        && cluster.picture(now).ownMember() == null);
+        boolean witness = member.loadBalanced() || (SelfReport.transition(member) != null && anyMemberServes());
         return witness ? !history(member).showsFault() : history(member).isSound();
     }
 
