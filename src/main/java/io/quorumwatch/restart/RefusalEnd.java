@@ -71,7 +71,7 @@ final class RefusalEnd {
                     .mapToLong(verdict -> recoveryPeriod(verdict, plan).toSeconds())
                     .max()
                     .orElse(0);
-            return "The fault is over, so this ends within " + seconds + " s.";
+            return "Those conditions are no longer observed, so this ends within " + seconds + " s.";
         }
         Stream<String> waits = blocking.stream()
                 .filter(verdict -> !verdict.recovering())

@@ -116,7 +116,7 @@ class RecommendedRestartTest {
                 .endsWith("This ends when the conditions clear; see `quorumwatch explain acme`.");
         assertThat(advice("server-2", List.of(), firing("leak", Map.of(Figures.RECOVERING, true)))
                         .message())
-                .endsWith("The fault is over, so this ends within 20 s.");
+                .endsWith("Those conditions are no longer observed, so this ends within 20 s.");
         assertThat(advice("server-2", List.of(), firing("leak", Map.of(Figures.STANDS_UNTIL, "2026-05-01T12:15:00Z")))
                         .message())
                 .endsWith("Unless it recurs, leak clears by 2026-05-01T12:15:20Z.");
