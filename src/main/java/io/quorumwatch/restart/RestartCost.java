@@ -3,6 +3,7 @@ package io.quorumwatch.restart;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.LeaderContact;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Serving;
 import java.time.Duration;
@@ -60,7 +61,9 @@ record RestartCost(ClusterState state, ObservedMember target, RestartQuorum quor
     /** Empty unless the member is cut off from a leader, and has clients that a restart would fail for as long as that lasts. */
     Optional<String> ofCutOffReader() {
         boolean cutOff = state.serving(target.name(), now).reason() == Serving.Reason.CUT_OFF
-                || target.signals().isFalse(Signal.HEARS_LEADER);
+                || target.signals().isFalse(Signal.HEARS_LEADER)
+                // A server that has left on purpose hears no leader either.
+                || (quorum.mayVote(target) && LeaderContact.reportsSilence(target.signals()));
         return reads().filter(reads -> cutOff
                         && target.signals().get(STALE_READS) > 0
                         && !state.leaders(now).isEmpty())

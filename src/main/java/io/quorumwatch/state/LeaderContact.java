@@ -41,7 +41,7 @@ public final class LeaderContact {
                 signals.has(MESSAGES) ? follows && signals.get(MESSAGES) == before.get(MESSAGES) : behind && !advanced;
         quietSince = Instants.since(quietSince, quiet, now);
         silent = signals.has(SILENCE)
-                ? follows && signals.get(SILENCE) >= SILENT_AFTER.toSeconds()
+                ? follows && reportsSilence(signals)
                 : quietSince != null
                         && (signals.isFalse(Signal.HEARS_LEADER) || !now.isBefore(quietSince.plus(SILENT_AFTER)));
         if (reason == Serving.Reason.STARTING) {
@@ -68,6 +68,11 @@ public final class LeaderContact {
                 .orElse(null);
         before = signals;
         target = leader == null ? Double.NaN : leader.signals().get(Signal.COMMIT_INDEX);
+    }
+
+    /** Whether a follower says that it has not heard its leader for some seconds. It can name that leader for much longer. */
+    public static boolean reportsSilence(Signals signals) {
+        return signals.get(SILENCE) >= SILENT_AFTER.toSeconds();
     }
 
     /** The periods in which it received nothing, each until it had caught up. */

@@ -103,7 +103,8 @@ class RestartRecordingsTest {
     void aCutOffConsulServerThatAnswersDnsIsRefused() {
         Replayed run = Replayed.of("recordings/consul/cut-off-reader");
 
-        for (int second = 35; second < 73; second++) {
+        // It still names its leader until second 35.
+        for (int second = 28; second < 73; second++) {
             assertThat(run.adviceAt(second, "consul-1").safe())
                     .as("second %d", second)
                     .isFalse();
