@@ -24,7 +24,10 @@ final class EmptyQuorum {
 
     private static final class Server {
         private State state = State.ABSENT;
+
+        /** 0 until this agent has seen it serve. */
         private long lastZxid;
+
         private long highestZxid;
 
         /** It has not served since a leader with less data was elected. */
@@ -36,7 +39,7 @@ final class EmptyQuorum {
     /** Records the zxid of a server that leads or follows. */
     void serves(String name, long zxid, boolean leads) {
         Server server = server(name);
-        if (server.hasTheData && leads && zxid >= server.lastZxid) {
+        if (server.hasTheData && leads && server.lastZxid > 0 && zxid >= server.lastZxid) {
             // The data is back, and what the others reported without it no longer counts.
             servers.replaceAll((other, known) -> other.equals(name) ? known : new Server());
         }

@@ -47,7 +47,7 @@ causes:
         - *stop-empty
         - &recover >-
           Clients may have written to {member}. If the original data directories are only unmounted, put them back, and then start all
-          servers. Otherwise follow
+          servers; this alert lasts until the servers that kept their data have joined. Otherwise follow
           `quorumwatch recover {cluster} --lost MEMBERS`, with every server that has lost its data.
       action: {stop: member}
       then: {run: backup, of: all}

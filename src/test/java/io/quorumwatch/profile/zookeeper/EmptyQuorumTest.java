@@ -2,7 +2,13 @@ package io.quorumwatch.profile.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +68,30 @@ class EmptyQuorumTest {
         quorum.serves("a", EPOCH + 1, true);
 
         assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
+    void aRestartedAgentDoesNotTakeAnotherEmptyLeaderForTheData() {
+        EmptyQuorum resumed = new EmptyQuorum();
+        resumed.setMembers(List.of("a", "b", "c"));
+        resumed.resume(List.of(new Verdict(
+                "zk",
+                Concern.MEMBER,
+                "zxid-regressed",
+                "a",
+                VerdictState.FIRING,
+                VerdictState.OK,
+                Severity.WARNING,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                "regressed",
+                Map.of())));
+
+        resumed.serves("b", 2 * EPOCH, true);
+        assertThat(resumed.lacksData()).isTrue();
+
+        resumed.serves("c", 3 * EPOCH, true);
+        assertThat(resumed.lacksData()).isFalse();
     }
 
     private void electAnEmptyLeader() {
