@@ -218,7 +218,15 @@ public record RestartPolicy(
         for (ProfileNode file : catalogue.runbook()) {
             ProfileNode section = file.get("restart-advice");
             section.allowOnly(
-                    "ignore", "refuse", "repair", "warn", "settings", "needs-dcs", "reads-without-leader", "shard", "loopback-address");
+                    "ignore",
+                    "refuse",
+                    "repair",
+                    "warn",
+                    "settings",
+                    "needs-dcs",
+                    "reads-without-leader",
+                    "shard",
+                    "loopback-address");
             shard = section.has("shard") ? signal(section.get("shard"), catalogue) : shard;
             if (section.has("reads-without-leader")) {
                 reads = reads(section.get("reads-without-leader"), catalogue);
@@ -250,8 +258,8 @@ public record RestartPolicy(
             section.get("repair").items().forEach(item -> repairs.add(repair(item, catalogue)));
         }
         // An invalid text must fail when the profile loads, and not in a refusal.
-loopbackCorrection(catalogue);
-return new RestartPolicy(
+        String unused = loopbackCorrection(catalogue);
+        return new RestartPolicy(
                 Set.copyOf(ignored),
                 List.copyOf(refusals),
                 List.copyOf(repairs),

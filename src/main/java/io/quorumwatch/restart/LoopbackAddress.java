@@ -1,16 +1,14 @@
 package io.quorumwatch.restart;
 
-import java.util.Objects;
-import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.bus.MemberStatus.Peer;
-import io.quorumwatch.catalogue.runbook.RecoveryBook;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
-import io.quorumwatch.catalogue.runbook.RecoveryBook.Precondition;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -36,7 +34,6 @@ record LoopbackAddress(ClusterState state, ObservedMember target, List<ObservedM
         return RestartPolicy.loopbackCorrection(state.plan().catalogue())
                 .replace("{id}", Objects.requireNonNullElse(target.identity(), "ID"));
     }
-
 
     private static Optional<String> address(ObservedMember member) {
         return Optional.ofNullable(member.status().attributes().get(Plan.LISTED_ADDRESS))
