@@ -4,6 +4,7 @@ import io.quorumwatch.lab.score.Truth.Injected;
 import io.quorumwatch.lab.score.Truth.Write;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a client, the agent and Prometheus saw of one fault or routine job. Times are epoch milliseconds.
@@ -58,7 +59,27 @@ public record ComparedTrial(
         }
     }
 
+    List<String> pagingRulesActiveBeforeFault() {
+        return alerts.stream()
+                .filter(alert -> alert.rule().pages() && alert.counts() && alert.activeAt() < injectedAt)
+                .map(alert -> alert.rule().name())
+                .distinct()
+                .toList();
+    }
+
+    ComparedTrial withoutAlerts(Set<String> ruleNames) {
+        return with(
+                messages,
+                alerts.stream()
+                        .filter(alert -> !ruleNames.contains(alert.rule().name()))
+                        .toList());
+    }
+
     public ComparedTrial withMessages(List<Message> replayed) {
+        return with(replayed, alerts);
+    }
+
+    private ComparedTrial with(List<Message> sent, List<Alert> active) {
         return new ComparedTrial(
                 name,
                 fault,
@@ -68,9 +89,9 @@ public record ComparedTrial(
                 endedAt,
                 writes,
                 grpcWrites,
-                replayed,
+                sent,
                 lagging,
                 rules,
-                alerts);
+                active);
     }
 }

@@ -1,5 +1,7 @@
 package io.quorumwatch.lab.score;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
 import io.quorumwatch.lab.score.ComparedTrial.Alert;
@@ -24,7 +26,7 @@ public final class ComparisonReport {
     }
 
     public String markdown() {
-        return String.join("\n", conditions(), totals(), rules(), trials());
+        return String.join("\n", conditions(), totals(), totalsWithoutNoise(), rules(), trials());
     }
 
     private String conditions() {
@@ -60,6 +62,21 @@ public final class ComparisonReport {
                         "Pages that named a faulty member",
                         where(ComparisonScore::hasFaultyMember),
                         ComparisonReport::named);
+    }
+
+    /** On a slow machine, a rule can be active for a healthy cluster. It then adds both right and false pages by chance. */
+    private String totalsWithoutNoise() {
+        Map<String, Long> noisy = scores.stream()
+                .flatMap(score -> score.trial().pagingRulesActiveBeforeFault().stream())
+                .collect(groupingBy(name -> name, TreeMap::new, counting()));
+        if (noisy.isEmpty()) {
+            return "No critical rule was active before a fault.\n";
+        }
+        var remaining = new ComparisonReport(scores.stream()
+                .map(score -> score.trial().withoutAlerts(noisy.keySet()))
+                .toList());
+        return "Trials in which a critical rule was active before the fault: " + noisy + ". Without those rules:\n\n"
+                + remaining.totals();
     }
 
     private static String measure(String title, List<ComparisonScore> trials, Function<List<Pages>, String> figure) {

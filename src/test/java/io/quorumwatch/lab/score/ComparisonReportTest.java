@@ -66,6 +66,17 @@ class ComparisonReportTest {
     }
 
     @Test
+    void aRuleThatWasActiveBeforeAFaultIsAlsoLeftOutOfEveryTrial() {
+        assertThat(report(
+                        outage().pending(FAILING, "m1", -5).fired(NO_LEADER, "m1", 8),
+                        outage().pending(FAILING, "m1", 10)))
+                .containsSubsequence(
+                        "| Outages that paged | 0 of 2 | 2 of 2 (1 only pending) |",
+                        "active before the fault: {Failing=1}",
+                        "| Outages that paged | 0 of 2 | 1 of 2 |");
+    }
+
+    @Test
     void theWritesDecideWhatIsAnOutage() {
         assertThat(report(
                         new Sketch(30, MEMBERS),
