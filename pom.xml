@@ -81,6 +81,8 @@
     <unit.keys>-Dkeystore.pkcs12.keyPbeIterationCount=1</unit.keys>
     <!-- In short processes, the optimizing compiler costs more CPU than it saves. -->
     <test.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseSerialGC</test.options>
+    <!-- A tested agent lives for seconds. The launcher would have it compile early, and loading its classes would cause full collections. -->
+    <short.agent.options>-XX:CompileThresholdScaling=1 -XX:MetaspaceSize=128m</short.agent.options>
     <!-- More processes than CPUs, because integration tests mostly wait for servers and timers. -->
     <it.forks>4</it.forks>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -544,7 +546,7 @@
           <argLine>${test.options} -Dquorumwatch.offline=${settings.offline}</argLine>
           <systemPropertyVariables>
             <!-- The test processes verify the same classes. Doing so again costs each started agent half a second. -->
-            <quorumwatch.java-options>-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dquorumwatch.skip-warm-up=true</quorumwatch.java-options>
+            <quorumwatch.java-options>-XX:TieredStopAtLevel=1 ${short.agent.options} -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Dquorumwatch.skip-warm-up=true</quorumwatch.java-options>
             <quorumwatch.jar>${project.build.directory}/quorumwatch.jar</quorumwatch.jar>
             <quorumwatch.logs>${test.output}/test-logs</quorumwatch.logs>
             <quorumwatch.version>${project.version}</quorumwatch.version>
