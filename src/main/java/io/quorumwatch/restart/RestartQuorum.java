@@ -23,6 +23,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the voters that are certain to remain while one member restarts. Every doubt is resolved against the restart. */
@@ -33,6 +34,7 @@ final class RestartQuorum {
 
     private static final String LEARNER_ROLE = "learner";
     private static final String START_FAILED = "start-failed";
+    private static final Set<MemberState> PARTICIPATING_ROLES = Set.of(MemberState.LEADER, MemberState.FOLLOWER);
 
     private final ClusterState state;
     private final RestartConditions conditions;
@@ -42,6 +44,11 @@ final class RestartQuorum {
 
     /** Voters and learners, each once. */
     private final List<ObservedMember> replicas;
+
+    private final List<ObservedMember> voters;
+
+    /** Computed on first use, because several checks need it and each voter's role takes a search of the verdicts. */
+    private @Nullable List<ObservedMember> servingVoters;
 
     RestartQuorum(ClusterState state, RestartConditions conditions, ObservedMember target, Instant now) {
         this.state = state;
@@ -54,6 +61,9 @@ final class RestartQuorum {
                         || (member.config().role().equals(LEARNER_ROLE)
                                 && !membership.duplicates().containsKey(member.name())))
                 .toList();
+        voters = replicas.stream()
+                .filter(member -> membership.voters().contains(member.name()))
+                .toList();
     }
 
     List<ObservedMember> replicas() {
@@ -61,9 +71,7 @@ final class RestartQuorum {
     }
 
     List<ObservedMember> voters() {
-        return replicas.stream()
-                .filter(member -> membership.voters().contains(member.name()))
-                .toList();
+        return voters;
     }
 
     /** Whether the member votes, or the evidence that it does not is weak. */
@@ -105,9 +113,12 @@ final class RestartQuorum {
 
     /** The other voters that serve now. */
     List<ObservedMember> serving() {
-        return voters().stream()
-                .filter(voter -> !voter.equals(target) && participates(voter) && !failsClients(voter))
-                .toList();
+        if (servingVoters == null) {
+            servingVoters = voters.stream()
+                    .filter(voter -> !voter.equals(target) && participates(voter) && !failsClients(voter))
+                    .toList();
+        }
+        return servingVoters;
     }
 
     /** The other voters that serve, and have not dropped out recently. */
@@ -334,7 +345,7 @@ final class RestartQuorum {
         return voter.up()
                 && !voter.signals().isTrue(Signal.LEARNER)
                 && SelfReport.transition(voter) == null
-                && (role(voter) == MemberState.LEADER || role(voter) == MemberState.FOLLOWER);
+                && PARTICIPATING_ROLES.contains(role(voter));
     }
 
     /** A lower bound of the voter's links to the given members. A link that names no peer is assumed to lead elsewhere if it can. */
