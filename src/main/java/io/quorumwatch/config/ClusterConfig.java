@@ -74,7 +74,8 @@ public record ClusterConfig(
 
     /** How long a look stands for its member when no other follows: three poll periods and the deadline of the last look. */
     public Duration readingsLast() {
-        return pollEvery.multipliedBy(3).plus(scrapeTimeout);
+        // Every evaluation needs this, and Duration.multipliedBy computes with BigDecimal.
+        return pollEvery.plus(pollEvery).plus(pollEvery).plus(scrapeTimeout);
     }
 
     /** The same cluster with other members, as discovery finds them. */

@@ -206,7 +206,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     FactText facts() {
-        return new FactText(incident, plan == null ? "leader" : plan.text().render("{term:leader}", null));
+        return new FactText(incident, plan == null ? "leader" : plan.catalogue().term("leader"));
     }
 
     String describe(String key, List<IncidentCondition> conditions) {
