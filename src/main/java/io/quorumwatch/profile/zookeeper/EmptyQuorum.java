@@ -43,6 +43,13 @@ final class EmptyQuorum {
             // The data is back, and what the others reported without it no longer counts.
             servers.replaceAll((other, known) -> other.equals(name) ? known : new Server());
         }
+        if (server.highestZxid == 0) {
+            // A replacement under a new name has no earlier zxid of its own to fall below.
+            server.highestZxid = servers.values().stream()
+                    .mapToLong(each -> each.highestZxid)
+                    .max()
+                    .orElse(0);
+        }
         server.hasTheData = false;
         server.state = State.SERVES;
         server.lastZxid = zxid;

@@ -28,6 +28,23 @@ class EmptyQuorumTest {
     }
 
     @Test
+    void anEmptyLeaderIsFoundUnderANewName() {
+        quorum.setMembers(List.of("c", "d", "e"));
+        quorum.serves("d", 0, false);
+        quorum.serves("e", EPOCH, true);
+
+        assertThat(quorum.lacksData()).isTrue();
+    }
+
+    @Test
+    void aNewServerThatHasTheDataMayLead() {
+        quorum.setMembers(List.of("b", "c", "d"));
+        quorum.serves("d", 3 * EPOCH, true);
+
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
     void anEmptyFollowerIsNoLoss() {
         quorum.serves("b", 0, false);
         quorum.serves("a", 3 * EPOCH, true);
