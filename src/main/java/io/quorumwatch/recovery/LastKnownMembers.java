@@ -6,6 +6,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param leader the member that led last; null if none has been seen leading
  * @param ledAt when a leader last confirmed the member list, or was last seen where the system has no list; null if none has
  * @param severalAddresses whether a member has more than one peer address
+ * @param registered the identities that an external store has listed since the last leader took over
  */
 public record LastKnownMembers(
         Instant at,
@@ -25,7 +27,8 @@ public record LastKnownMembers(
         @JsonSetter(nulls = Nulls.SET) @Nullable String leader,
         @JsonSetter(nulls = Nulls.SET) @Nullable Instant ledAt,
         @JsonSetter(nulls = Nulls.SET) boolean severalAddresses,
-        List<Entry> members) {
+        List<Entry> members,
+        @JsonSetter(nulls = Nulls.AS_EMPTY) List<String> registered) {
 
     /** A member's place in the cluster's own list. */
     public enum Role {
@@ -78,10 +81,12 @@ public record LastKnownMembers(
         }
     }
 
-    static final LastKnownMembers EMPTY = new LastKnownMembers(Instant.EPOCH, 0, null, null, false, List.of());
+    static final LastKnownMembers EMPTY =
+            new LastKnownMembers(Instant.EPOCH, 0, null, null, false, List.of(), List.of());
 
     public LastKnownMembers {
         members = List.copyOf(members);
+        registered = List.copyOf(registered);
     }
 
     /** Adds what the state shows. Null for a profile without recovery plans. */
@@ -103,7 +108,17 @@ public record LastKnownMembers(
                 leader,
                 null,
                 severalAddresses,
-                members.stream().map(Entry::withoutPosition).toList());
+                members.stream().map(Entry::withoutPosition).toList(),
+                registered);
+    }
+
+    /** Those of {@link #registered} that match no configured member. Each may have writes that all others lack. */
+    List<String> unconfigured() {
+        return registered.stream()
+                .filter(id -> members.stream()
+                        .noneMatch(entry -> id.equals(Objects.requireNonNullElse(entry.identity(), entry.member()))))
+                .sorted()
+                .toList();
     }
 
     /** An entry without facts if the member is unknown. */

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,9 @@ final class LastKnownUpdate {
 
     /** A leader's member list can be missing for a while after an election, and just before it steps down. */
     private static final Duration LIST_GRACE = Duration.ofMinutes(1);
+
+    /** Bounds the stored names where replicas keep changing theirs. The oldest go first. */
+    private static final int MAX_REGISTERED = 256;
 
     private final ClusterState state;
     private final LastKnownMembers before;
@@ -107,7 +111,20 @@ final class LastKnownUpdate {
                 leader == null ? before.leader() : leader.name(),
                 confirmedAt(at),
                 hasSeveralAddresses(),
-                List.copyOf(entries.values()));
+                List.copyOf(entries.values()),
+                registered());
+    }
+
+    /** A member that stops soon disappears from an external store, but keeps what it has received from this leader. */
+    private List<String> registered() {
+        boolean newLeader = leader != null && !leader.name().equals(before.leader());
+        Set<String> ids = new LinkedHashSet<>(newLeader ? List.of() : before.registered());
+        check.responding().stream()
+                .flatMap(
+                        member -> Stream.ofNullable(member.status().attributes().get(Plan.REGISTERED)))
+                .flatMap(String::lines)
+                .forEach(ids::add);
+        return ids.stream().skip(Math.max(0, ids.size() - MAX_REGISTERED)).toList();
     }
 
     private @Nullable Instant confirmedAt(Instant at) {

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Data;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
+import io.quorumwatch.catalogue.runbook.ShellText;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.recovery.Survey.Member;
@@ -27,6 +28,11 @@ record PlanFacts(Survey survey, Data data) {
             facts.add(backup(cluster) + " A backup lacks every write since it was taken.");
         } else if (loss != Loss.REPLACE) {
             survey.survivors().forEach(member -> position(member).ifPresent(facts::add));
+        }
+        List<String> unconfigured = survey.known().unconfigured();
+        if (loss != Loss.REPLACE && !unconfigured.isEmpty()) {
+            facts.add("The cluster has also listed " + ShellText.oneLine(Prose.list(unconfigured))
+                    + ", which the agent cannot match with its configuration. The newest data may be there.");
         }
         if (losesWrites && loss != Loss.NO_SURVIVOR) {
             facts.add(

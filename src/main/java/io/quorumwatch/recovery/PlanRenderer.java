@@ -109,6 +109,7 @@ final class PlanRenderer {
     private boolean holds(String condition, Member member) {
         return switch (condition) {
             case Step.LISTED -> member.isListed();
+            case Step.UNCONFIGURED -> !survey.known().unconfigured().isEmpty();
             case Step.SOURCE_HAS_ALL -> sourceHasAll();
             default -> !member.intact() && member.signals().isTrue(condition);
         };
@@ -206,6 +207,7 @@ final class PlanRenderer {
             case "lost" -> Prose.list(Survey.names(survey.where(Member::lost)));
             case "survivors" -> Prose.list(Survey.names(survey.survivors()));
             case "members" -> Prose.list(Survey.names(survey.where(each -> each.survives() || each.lost())));
+            case Step.UNCONFIGURED -> Prose.list(survey.known().unconfigured());
             case "cluster" -> state.plan().watched();
             case "name" -> isNamedById(known) ? null : known.name();
             case "id" -> known.id() != null || !book.data().identityIsId() ? known.id() : known.identity();

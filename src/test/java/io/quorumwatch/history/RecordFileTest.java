@@ -51,7 +51,8 @@ class RecordFileTest {
                                 7L,
                                 at,
                                 "http://old"),
-                        new Entry("m1", Role.NONE, null, null, null, null, null, null, null, null, null)));
+                        new Entry("m1", Role.NONE, null, null, null, null, null, null, null, null, null)),
+                List.of("m3"));
         ClusterRecords before = new ClusterRecords();
         before.remember("kv", members);
         new RecordFile(StateDirectories.of(directory), before).saveChanges();

@@ -52,6 +52,6 @@ class RecordLimitsTest {
     }
 
     private static LastKnownMembers members(Instant at) {
-        return new LastKnownMembers(at, 3, "m0", at, false, List.of());
+        return new LastKnownMembers(at, 3, "m0", at, false, List.of(), List.of());
     }
 }

@@ -145,6 +145,10 @@ final class LossyCluster {
                         ? Map.of("several-addresses", "true")
                         : Map.of("cluster", origin, "url", "https://" + member + ":2379");
             case "vault" -> Map.of("listed-address", address(member));
+            case "patroni" ->
+                Map.of(
+                        "registered-members",
+                        String.join("\n", list.stream().map(Peer::id).toList()));
             default -> Map.of();
         };
         members.put(

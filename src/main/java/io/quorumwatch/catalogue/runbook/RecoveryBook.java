@@ -124,6 +124,9 @@ public record RecoveryBook(
         /** The leader's attribute with the time at which the member list was read. The list outlasts the agent's access to it. */
         public static final String LISTED_AT = "listed-at";
 
+        /** Where an external store elects the leader, the attribute with the members that it lists, one on each line. */
+        public static final String REGISTERED = "registered-members";
+
         /** The proof by the last member list that a leader confirmed. */
         public static final String MEMBER_LIST = "member-list";
     }
@@ -132,7 +135,8 @@ public record RecoveryBook(
      * One instruction, or a sequence of steps.
      *
      * @param members on whom the instruction is carried out, or for whom the sequence is repeated; null for neither
-     * @param requires what must hold for the step's first member: {@link #LISTED}, {@link #SOURCE_HAS_ALL}, or a signal that is above 0
+     * @param requires what must hold for the step's first member: {@link #LISTED}, {@link #SOURCE_HAS_ALL}, {@link #UNCONFIGURED},
+     *     or a signal that is above 0
      * @param unless what must not
      * @param otherwise how to go on, which the command prints when it fails
      * @param repeat whether the command may fail until the cluster is ready for it
@@ -156,6 +160,9 @@ public record RecoveryBook(
 
         /** Every survivor runs, and the agent has seen no data on any of them that the source lacks. */
         public static final String SOURCE_HAS_ALL = "source-has-all";
+
+        /** The cluster's external store has listed members that the configuration lacks. This is also the placeholder for their names. */
+        public static final String UNCONFIGURED = "unconfigured-members";
     }
 
     /** The plans of a profile, parsed and validated on first use. */

@@ -211,15 +211,17 @@ final class RecoveryParser {
 
     private List<String> conditions(ProfileNode list) {
         return list.items().stream()
-                .map(item ->
-                        List.of(Step.LISTED, Step.SOURCE_HAS_ALL).contains(item.text()) ? item.text() : signal(item))
+                .map(item -> List.of(Step.LISTED, Step.SOURCE_HAS_ALL, Step.UNCONFIGURED)
+                                .contains(item.text())
+                        ? item.text()
+                        : signal(item))
                 .toList();
     }
 
     private String template(ProfileNode node, boolean hasMember) {
         Set<String> known = new HashSet<>(OF_CLUSTER);
         known.addAll(values.keySet());
-        known.addAll(List.of("source", "lost", "survivors", "members"));
+        known.addAll(List.of("source", "lost", "survivors", "members", Step.UNCONFIGURED));
         OF_MEMBER.forEach(name -> known.add("source." + name));
         if (hasMember) {
             known.add("member");

@@ -299,7 +299,12 @@ final class ClusterPeers {
     }
 
     /** Notes the id among a member's own attributes, and adds those that come from the member list. */
-    void complete(String name, Map<String, String> attributes) {
+    void complete(Look scrape, Map<String, String> attributes) {
+        String name = scrape.member().name();
+        if (profile.catalogue().topology() == Topology.EXTERNAL) {
+            PeerRows.addressed(profile, scrape)
+                    .forEach(peer -> attributes.merge(Plan.REGISTERED, peer.id(), (ids, id) -> ids + "\n" + id));
+        }
         rows.rememberId(name, attributes.get("id"));
         String address = listing.addresses().get(idOf(name));
         if (address != null) {

@@ -263,7 +263,7 @@ public final class ClusterReader implements LookReader {
                 derivation.complaint() == null || look.member().metrics() == null
                         ? derivation.complaint()
                         : Urls.scrub(derivation.complaint(), look.member().metrics()),
-                status(look, listed, attributes(member, page)));
+                status(look, listed, attributes(look, page)));
         return deriver.enrich(reading, look, page);
     }
 
@@ -299,13 +299,13 @@ public final class ClusterReader implements LookReader {
                         attributes);
     }
 
-    private Map<String, String> attributes(String member, PageIndex page) {
+    private Map<String, String> attributes(Look scrape, PageIndex page) {
         Map<String, String> attributes = new HashMap<>();
         profile.json()
                 .attributes()
                 .forEach((name, rule) -> attributes.compute(name, (key, absent) -> textOn(page, rule)));
         if (peers != null) {
-            peers.complete(member, attributes);
+            peers.complete(scrape, attributes);
         }
         return attributes;
     }

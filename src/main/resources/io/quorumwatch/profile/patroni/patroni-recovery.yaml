@@ -21,8 +21,8 @@ recovery:
       links: &failover {Patroni's procedure: "https://patroni.readthedocs.io/en/latest/rest_api.html"}
       untested: *untested
       preconditions: {data: check-wal}
-      steps: [client, check-setup, expect-alerts, hold, fence, without-copies, with-copies, check-wal, after-copies, fail-over,
-              await-primary, grow, update-agent, release, go-back-to-copies]
+      steps: [client, check-setup, expect-alerts, hold, fence, unconfigured-nodes, without-copies, with-copies, check-wal,
+              after-copies, fail-over, await-primary, grow, update-agent, release, go-back-to-copies]
     lost-dcs:
       summary: Start an empty DCS, and let {source} fill it. If the DCS has a survivor, recover the DCS instead, which stops no node.
       links: {Patroni's FAQ: "https://patroni.readthedocs.io/en/latest/faq.html"}
@@ -32,8 +32,8 @@ recovery:
           follow the link.
         paused: *paused
       preconditions: {data: check-wal}
-      steps: [client, check-setup, expect-alerts, hold, fence, compare, check-wal, check-hidden-wal, stop-source, stop-others,
-              copy-data, start-dcs, start-source, await-primary, start-others, grow, update-agent, release, go-back]
+      steps: [client, check-setup, expect-alerts, hold, fence, unconfigured-nodes, compare, check-wal, check-hidden-wal, stop-source,
+              stop-others, copy-data, start-dcs, start-source, await-primary, start-others, grow, update-agent, release, go-back]
     find-newest:
       summary: >-
         Start PostgreSQL on every survivor, and ask again in a minute. If that changes nothing, compare the timeline and xlog that each
@@ -56,6 +56,13 @@ recovery:
       otherwise: >-
         If a file was not found, correct the variables. Otherwise stop here, because these commands are not tested with a pause or Citus.
         Follow https://patroni.readthedocs.io/en/latest/pause.html or https://patroni.readthedocs.io/en/latest/citus.html
+    unconfigured-nodes:
+      on: source
+      if: unconfigured-members
+      text: >-
+        Do not go on until you have accounted for {unconfigured-members}, which Patroni has listed and this plan does not cover. Such a node
+        may have the only copy of some writes, which Patroni can rewind. To compare it, add it to the agent's configuration, reload the agent
+        and ask for a new plan. Or stop Patroni and PostgreSQL there, copy its data, and keep it stopped. If it is gone for good, go on.
     without-copies: {for: source, if: source-has-all, steps: [check-not-ahead, no-way-back]}
     # A node that starts can win the free lock, and Patroni then rewinds the others. So the copies come first.
     with-copies: {for: source, unless: source-has-all, steps: [copy-replicas, copy-received, copy-stopped, start-intact, compare]}
@@ -97,7 +104,8 @@ recovery:
         { test "$at" -ge "$needed" || "$(sed 's,/postgres .*,,' "${DATA_DIR:?}/postmaster.opts")/pg_waldump" --path="$DATA_DIR/pg_wal"
         --timeline="$(highest "$own" timeline)" --start="$(lsn $((at - at % 1048576)))" --end="$(lsn "$needed")" > /dev/null; }
       otherwise: >-
-        {member} is ahead of {source}, is on another timeline, or shows no position. Once PostgreSQL runs on both, ask for a new plan
+        {member} is ahead of {source}, is on another timeline or shows no position, or pg_waldump could not read the WAL.
+        Once PostgreSQL runs on both, ask for a new plan
         without --from. If it cannot run, or the timelines differ, compare their WAL with pg_waldump, and go on only if {source} has the
         writes to keep.
     check-wal:
@@ -110,7 +118,10 @@ recovery:
         { test "$at" -ge "$needed" || "$(sed 's,/postgres .*,,' "${DATA_DIR:?}/postmaster.opts")/pg_waldump" --path="$DATA_DIR/pg_wal"
         --timeline="$(highest "$own" timeline)" --start="$(lsn $((at - at % 1048576)))" --end="$(lsn "$needed")" > /dev/null; }
       otherwise: >-
-        {member} shows no position, or its WAL ends before position {highest-position}, which the agent saw on {highest-survivor}. Look for
+        The check could not confirm that {member} has WAL up to position {highest-position}, which the agent saw on {highest-survivor}.
+        Only an error of pg_waldump about a missing or invalid record, or a missing WAL file, suggests that the WAL ends early. Any other, as
+        about the segment size or permissions, proves nothing: correct it and repeat this step, or run pg_waldump with the names of the WAL
+        files. If the WAL does end early, look for
         that WAL in pg_wal on {highest-survivor}, whose volume may not be mounted, and in your archive. If another survivor has it, ask for
         a new plan with that survivor in --from. Otherwise go on with the next step: that accepts the loss of the missing writes.
     # The step compare has shown that the source has both reported positions, so this reads on from the higher one.
@@ -179,7 +190,8 @@ recovery:
     fail-over:
       on: source
       text: >-
-        On {member}, promote it, unless `patronictl list` already shows a leader. This ignores its lag. It fails if the node has the tag
+        On {member}, promote it, unless `patronictl list` already shows a leader. If that shows a node that this plan does not name, first
+        stop that node and copy its data. The promotion ignores lag. It fails if the node has the tag
         nofailover or failover_priority 0, or cannot open a watchdog that it requires, so correct those first. A delayed replica replays
         all its WAL before it is promoted.
       run: patronictl failover --force --candidate {name}

@@ -169,7 +169,7 @@ attributes:
         starts_with(setting, join(' ', ['any', to_string(length(names))]))) && join(',', names)) || null
 restart: {start-time: {request: status, field: /postmaster_start_time}}
 
-# For init only. It is no member list, because a dead node disappears from it.
+# For init and recovery plans. It is no member list, because a dead node disappears from it.
 peers: {request: cluster, list: /members, id: /name, address: /api_url}
 
 charts:

@@ -59,7 +59,7 @@ final class PatroniRecoveries {
         try (Undo unused = scene.useNewAgent()) {
             scene.expectStop("lost-primary", lost, "check-not-ahead", "rmgr:");
         }
-        scene.expectStop("lost-primary", lost, "check-wal", "its WAL ends before");
+        scene.expectStop("lost-primary", lost, "check-wal", "could not confirm");
         scene.follow("lost-primary", lost + scene.option("from", List.of(delayed)));
         scene.expectCopies(true);
     }
