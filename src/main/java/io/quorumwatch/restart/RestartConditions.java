@@ -1,6 +1,7 @@
 package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
@@ -24,6 +25,8 @@ final class RestartConditions {
     /** Conditions of these concerns also block a restart while they are unknown or about to fire. */
     private static final Set<Concern> VITAL =
             Set.of(Concern.LEADER, Concern.BOND, Concern.RAFT, Concern.MEMBER, Concern.WATCHER);
+
+    private static final String PUBLISHER_ROLE = "client";
 
     private final WatchPlan plan;
     private final List<Verdict> verdicts;
@@ -104,9 +107,20 @@ final class RestartConditions {
         return Runbook.of(plan.catalogue()).isDataAtRisk(verdict.condition());
     }
 
+    /** A publisher needs a restart to take the right universe. Any other escalation may need its process as evidence. */
+    private boolean isOwnWrongUniverse(String member, Verdict verdict) {
+        return Condition.ESCALATION.isOf(verdict)
+                && member.equals(verdict.subject())
+                && verdict.texts("kinds").equals(List.of(EventKind.WRONG_UNIVERSE.word()))
+                && plan.members().stream()
+                        .anyMatch(each ->
+                                each.name().equals(member) && each.role().equals(PUBLISHER_ROLE));
+    }
+
     private List<Verdict> select(String member, Predicate<Verdict> tolerated, Predicate<Verdict> filter) {
         return verdicts.stream()
                 .filter(filter.and(tolerated.negate()))
+                .filter(verdict -> !isOwnWrongUniverse(member, verdict))
                 // RestartSuccession decides which members such a cluster cannot do without.
                 .filter(verdict -> !(Condition.QUORUM_MARGIN.isOf(verdict)
                         && verdict.evidence().containsKey("limited_by")))

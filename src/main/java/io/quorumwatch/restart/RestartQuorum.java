@@ -32,6 +32,9 @@ final class RestartQuorum {
     /** A shorter failure may be one flap. A restart would erase the member's history, and hide that the next one is due. */
     static final Duration LASTING_FAILURE = Duration.ofSeconds(30);
 
+    /** A start that makes no progress for this long counts as hung. */
+    private static final Duration HUNG_START = Duration.ofMinutes(2);
+
     private static final String LEARNER_ROLE = "learner";
     private static final String START_FAILED = "start-failed";
     private static final Set<MemberState> PARTICIPATING_ROLES = Set.of(MemberState.LEADER, MemberState.FOLLOWER);
@@ -262,6 +265,12 @@ final class RestartQuorum {
 
     /** When the running target will have failed for longer than one flap takes; {@link Instant#MAX} if it has no fault of its own. */
     Instant targetFailureConfirmedAt() {
+        Instant idleSince = target.startIdleSince();
+        if (idleSince != null
+                && !now.isBefore(idleSince.plus(HUNG_START))
+                && state.service(now).serves()) {
+            return idleSince.plus(HUNG_START);
+        }
         Serving serving = state.serving(target.name(), now);
         boolean failing = serving.reason() != null
                 && (serving.reason().isOwnFault() || failedToStart(target))

@@ -53,10 +53,11 @@ public final class ObservedMember {
             Lifecycle lifecycle,
             Participation participation,
             AddressHistory address,
-            Instant roundAfter) {
+            Instant roundAfter,
+            @Nullable Instant startIdleSince) {
 
         static final Successes NONE = new Successes(
-                null, null, Instant.MIN, Lifecycle.NONE, Participation.NONE, AddressHistory.NONE, Instant.MIN);
+                null, null, Instant.MIN, Lifecycle.NONE, Participation.NONE, AddressHistory.NONE, Instant.MIN, null);
     }
 
     ObservedMember(MemberConfig config) {
@@ -110,12 +111,21 @@ public final class ObservedMember {
         Instant roundAfter = previous != null && increase(previous, usable, Signal.ROUNDS_FINALIZED) > 0
                 ? previous.askedAt()
                 : lastRoundAfter();
+        Instant startIdleSince = Instants.since(
+                successes.startIdleSince(), previous != null && SelfReport.startIsIdle(previous, usable), at);
         Instant staleAt = at.plus(before.plan().staleAfter()).plusMillis(1);
         return new ObservedMember(
                 config,
                 usable,
                 new Successes(
-                        usable, previous, staleAt, lifecycle, participation().with(usable), address, roundAfter),
+                        usable,
+                        previous,
+                        staleAt,
+                        lifecycle,
+                        participation().with(usable),
+                        address,
+                        roundAfter,
+                        startIdleSince),
                 connectivity.with(usable),
                 checked,
                 0);
@@ -277,6 +287,11 @@ public final class ObservedMember {
     /** A time after which its counter shows a finalized round; {@link Instant#MIN} if it has shown none. */
     Instant lastRoundAfter() {
         return successes.roundAfter();
+    }
+
+    /** Since when it has reported that it is starting, without a change of its indexes; null unless it does so now. */
+    public @Nullable Instant startIdleSince() {
+        return up() ? successes.startIdleSince() : null;
     }
 
     /** Whether the latest scrape succeeded. */

@@ -1,8 +1,10 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.WatchPlan;
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a member of an application's own group says about whether it works. */
@@ -11,14 +13,28 @@ public final class SelfReport {
     /** The signal of a follower that has applied none of the entries that it received some seconds ago. */
     public static final String ENTRIES_WAITING = "reply-entries-waiting";
 
+    private static final String STARTING = "reply-starting";
+
     private SelfReport() {}
 
     /** {@code STARTING} or {@code STOPPING} if the member's last reply said so; otherwise null. */
     public static Serving.@Nullable Reason transition(ObservedMember member) {
-        if (member.signals().isTrue("reply-starting")) {
+        if (member.signals().isTrue(STARTING)) {
             return Serving.Reason.STARTING;
         }
         return member.signals().isTrue("reply-stopping") ? Serving.Reason.STOPPING : null;
+    }
+
+    /** Whether both replies are of one process that is starting, and have the same indexes. */
+    static boolean startIsIdle(MemberReading previous, MemberReading reading) {
+        return reading.signals().isTrue(STARTING)
+                && previous.signals().isTrue(STARTING)
+                && !reading.restarted()
+                && Stream.of(Signal.COMMIT_INDEX, Signal.APPLIED_INDEX)
+                        .allMatch(index -> Double.compare(
+                                        previous.signals().get(index),
+                                        reading.signals().get(index))
+                                == 0);
     }
 
     /** Whether the member leads, and a proposal has waited for longer than its clients do. */

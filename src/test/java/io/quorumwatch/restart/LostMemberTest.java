@@ -71,6 +71,27 @@ class LostMemberTest {
         assertThat(advice("server-3").reason()).isEqualTo(Reason.ALREADY_FAILING);
     }
 
+    @Test
+    void aStartWithoutProgressMayRestartAfterTwoMinutesWhileTheOthersServe() {
+        watch("raft");
+        BiFunction<Integer, Reading, Reading> starting =
+                (member, reading) -> member == 3 ? with(reading, "reply-starting", 1) : reading;
+        BiFunction<Integer, Reading, Reading> hung = (member, reading) ->
+                starting.apply(member, member == 3 ? reading.with(Signal.COMMIT_INDEX, 300) : reading);
+        run(200, starting);
+        run(115, hung);
+        assertThat(advice("server-3").reason()).isNotEqualTo(Reason.ALREADY_FAILING);
+
+        run(10, hung);
+        assertThat(advice("server-3").reason()).isEqualTo(Reason.ALREADY_FAILING);
+        assertThat(advice("server-2").safe()).isFalse();
+
+        state = state.with(Reading.of("server-2").at(now.plusMillis(1)).failed(ScrapeFailure.REFUSED));
+        assertThat(advice("server-3").safe())
+                .as("while the quorum needs its vote")
+                .isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource({"etcd, serializable reads", "consul, DNS queries", "nomad, stale reads"})
     void aRecentRestartIsNoEvidenceThatAnotherIsNeeded(String profile, String cost) {
