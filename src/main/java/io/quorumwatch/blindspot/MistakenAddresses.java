@@ -40,7 +40,7 @@ final class MistakenAddresses {
                     && !knowsAny(member, here)
                     && !named.contains(member.name())
                     && !named.contains(identity(member));
-            if (owner != null) {
+            if (owner != null && !file.state().leadsUnderSharedId(member.name())) {
                 spots.add(new BlindSpot(
                         watched,
                         member.name(),

@@ -6,19 +6,24 @@ import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.state.DroppedVoters;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
  * The members that were stopped as a second leader. A fence is a fact of the incident, so it is stored and shared with it. It ends only
  * when its member works under the cluster's one leader again, or with the incident once the member has been removed.
+ *
+ * <p>{@link DroppedVoters} are fenced too, until they are listed again, so that an agent which did not see the change knows of them.
  */
 record Fences(CaseFile file, Instant now) {
 
     private static final String SPLIT_BRAIN = "split-brain";
+    private static final String SHARED_ID = "shared-id";
 
     /** Returns the facts with the present fences, which follow from the previous evaluation. */
     List<IncidentFact> addTo(List<IncidentFact> facts, Incident previous) {
@@ -29,9 +34,10 @@ record Fences(CaseFile file, Instant now) {
                         earlier.stream(),
                         Situation.of(previous).stream().flatMap(this::carriedOut),
                         ofRivals(previous),
-                        earlier.stream().flatMap(this::ofRejectedSide))
+                        earlier.stream().flatMap(this::ofRejectedSide),
+                        ofDroppedVoters())
                 .flatMap(each -> each)
-                .filter(fence -> fence.members().stream().noneMatch(this::hasRejoined))
+                .filter(fence -> fence.members().stream().noneMatch(member -> hasEnded(fence, member)))
                 .forEach(fence -> fences.putIfAbsent(fence.members(), fence));
         return Stream.concat(facts.stream().filter(fact -> !isFence(fact)), fences.values().stream())
                 .toList();
@@ -75,20 +81,30 @@ record Fences(CaseFile file, Instant now) {
                 .anyMatch(each -> fences(each)
                         && each.cause().equals(SPLIT_BRAIN)
                         && each.subjects().isEmpty());
-        if (!split && !(diverged && file.runbook().keepsStopped(SPLIT_BRAIN))) {
+        boolean sharedId =
+                Situation.of(previous).stream().anyMatch(each -> each.cause().equals(SHARED_ID));
+        if (!split && !sharedId && !(diverged && file.runbook().keepsStopped(SPLIT_BRAIN))) {
             return Stream.empty();
         }
         return previous.facts().stream()
                 .filter(fact -> fact.kind() == IncidentFact.Kind.LEADING
                         && fact.members().size() > 1)
-                .flatMap(leading -> fence(leading.members(), leading.members(), SPLIT_BRAIN));
+                .flatMap(leading -> fence(leading.members(), leading.members(), sharedId ? SHARED_ID : SPLIT_BRAIN));
     }
 
     /** A fenced member that leads again while its rival is stopped is the side that the operator has chosen. */
     private Stream<IncidentFact> ofRejectedSide(IncidentFact fence) {
         return file.leaders().containsAll(fence.members())
-                ? fence(fence.peers(), fence.members(), SPLIT_BRAIN)
+                ? fence(fence.peers(), fence.members(), Objects.requireNonNullElse(fence.detail(), SPLIT_BRAIN))
                 : Stream.empty();
+    }
+
+    private Stream<IncidentFact> ofDroppedVoters() {
+        return file.members().stream()
+                .map(MemberCase::name)
+                .filter(file.state().droppedVoters()::contains)
+                .map(name -> new IncidentFact(
+                        IncidentFact.Kind.FENCED, List.of(name), List.of(), null, DroppedVoters.CAUSE));
     }
 
     /** Fences those of the members that have stopped. One that sends an unusable response of its own has not. */
@@ -108,6 +124,14 @@ record Fences(CaseFile file, Instant now) {
         return names.stream()
                 .flatMap(name -> Stream.ofNullable(file.member(name)))
                 .filter(member -> member.looked() && !member.answers());
+    }
+
+    private boolean hasEnded(IncidentFact fence, String member) {
+        if (!DroppedVoters.CAUSE.equals(fence.detail())) {
+            return hasRejoined(member);
+        }
+        DroppedVoters dropped = file.state().droppedVoters();
+        return dropped.clears(member) || (!dropped.contains(member) && hasRejoined(member));
     }
 
     private boolean hasRejoined(String name) {

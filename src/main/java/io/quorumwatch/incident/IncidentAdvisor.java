@@ -22,6 +22,7 @@ import io.quorumwatch.incident.situation.Scene;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartApprovals;
+import io.quorumwatch.state.DroppedVoters;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -140,7 +141,10 @@ public final class IncidentAdvisor {
         Map<String, String> fenced = new Fences(file, now).stopped(facts);
         for (String name : fenced.keySet()) {
             Objects.requireNonNull(file.member(name)).markFenced();
-            causes.earlier().forget(Cause.MEMBER_STOPPED, name);
+            // A dropped voter was not stopped on our advice, so its stop still explains the outage before.
+            if (!DroppedVoters.CAUSE.equals(fenced.get(name))) {
+                causes.earlier().forget(Cause.MEMBER_STOPPED, name);
+            }
         }
         return fenced;
     }

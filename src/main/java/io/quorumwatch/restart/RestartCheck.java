@@ -9,6 +9,7 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.DroppedVoters;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
@@ -74,7 +75,9 @@ final class RestartCheck {
 
     RestartAdvice advise(Instant notBefore) {
         RestartAdvice advice = checkRefusals(policy.refusals().stream().filter(RestartPolicy.Refusal::protectsData))
+                .or(this::checkDropped)
                 .or(this::checkFence)
+                .or(this::checkSharedId)
                 .or(this::checkOwnView)
                 .orElseGet(() -> checkMember(notBefore));
         return advice.safe() && mayRun()
@@ -101,6 +104,23 @@ final class RestartCheck {
     private Optional<RestartAdvice> checkOwnView() {
         return Optional.ofNullable(state.picture(now).ownMember())
                 .map(own -> advice(Reason.MEMBERSHIP_UNKNOWN, List.of(target.name()), text.ownView(own.member())));
+    }
+
+    /** The incident remembers a change of the member list from before the agent's start. */
+    private Optional<RestartAdvice> checkDropped() {
+        boolean dropped = state.droppedVoters().contains(target.name())
+                || fence(target)
+                        .filter(fence -> fence.cause().equals(DroppedVoters.CAUSE))
+                        .isPresent();
+        return dropped
+                ? Optional.of(advice(Reason.DATA_AT_RISK, List.of(target.name()), text.dropped()))
+                : Optional.empty();
+    }
+
+    private Optional<RestartAdvice> checkSharedId() {
+        return state.leadsUnderSharedId(target.name())
+                ? Optional.of(advice(Reason.AMBIGUOUS_ADDRESS, List.of(target.name()), text.sharedId()))
+                : Optional.empty();
     }
 
     private Optional<RestartAdvice> checkFence() {

@@ -140,6 +140,20 @@ final class RestartText {
                 + " or is no longer watched. The steps to rejoin it need no approval. " + procedure;
     }
 
+    String dropped() {
+        return render("The member list dropped a majority of its voters, and no longer has " + target.name()
+                + ". On their old data, they could elect a"
+                + " {term:leader} that lacks the newer writes. Keep that data. A start with empty data needs no approval, if the {term:members} join"
+                + " one at a time. To go back to the old data instead, first stop the listed {term:members}."
+                + " This ends when it is listed again.");
+    }
+
+    String sharedId() {
+        return target.name() + " and another process both lead under one member id, and a restart does not join them."
+                + " This ends when each has its own id; see `quorumwatch explain "
+                + state.plan().watched() + "`.";
+    }
+
     String spreads(String changed) {
         return target.name() + " is in the majority that served until " + changed
                 + " restarted, and the agent cannot tell whether that change is intended. If it is, continue without approval. If not, undo it on "

@@ -38,6 +38,8 @@ public final class ClusterState {
     private final List<Approval> approvals;
     private final ServiceFindings findings;
     private final Departures departures;
+    private final DroppedVoters droppedVoters;
+    private final SharedIds sharedIds;
     private final @Nullable Instant steadySince;
 
     /** In the order of {@link #members}. */
@@ -55,7 +57,9 @@ public final class ClusterState {
             @Nullable PictureHistory pictures,
             Instant lastElection,
             List<Approval> approvals,
-            Departures departures) {
+            Departures departures,
+            DroppedVoters droppedVoters,
+            SharedIds sharedIds) {
         this.plan = plan;
         this.members = members;
         this.positions = new HashMap<>();
@@ -65,7 +69,9 @@ public final class ClusterState {
         this.unwatched = unwatched;
         this.membership = Membership.of(plan, members, unwatched.count());
         this.reading = null;
-        this.claimants = claimants(members, membership);
+        this.droppedVoters = droppedVoters;
+        this.sharedIds = sharedIds;
+        this.claimants = claimants(members, membership, sharedIds);
         this.history = history.retain(positions.keySet());
         this.lastElection = lastElection;
         this.approvals = approvals;
@@ -98,11 +104,17 @@ public final class ClusterState {
         reading = Objects.requireNonNull(member.latest());
         unwatched =
                 plan.inCommittee(member.name()) ? before.unwatched.with(reading, positions.keySet()) : before.unwatched;
-        membership = Membership.isAffected(previous, member) || unwatched.count() != before.unwatched.count()
+        boolean affected = Membership.isAffected(previous, member)
+                || DroppedVoters.isEmptyLeader(previous) != DroppedVoters.isEmptyLeader(member);
+        membership = affected || unwatched.count() != before.unwatched.count()
                 ? Membership.of(plan, members, unwatched.count())
                 : before.membership;
         departures = before.departures.with(before, member, membership, at);
-        claimants = claimants(members, membership);
+        droppedVoters = affected && topology() != Topology.EXTERNAL
+                ? before.droppedVoters.with(members, membership)
+                : before.droppedVoters;
+        sharedIds = before.sharedIds.with(member, members, membership, at);
+        claimants = claimants(members, membership, sharedIds);
         ObservedMember leader = soleReachable(claimants, at);
         LeaderHistory updated = before.history.with(member, leader, membership);
         history = !updated.served() && leader != null && majorityJoined(members, membership, at)
@@ -114,7 +126,9 @@ public final class ClusterState {
         boolean electing =
                 leaderLost || history.replaced() || claimants.stream().noneMatch(ObservedMember::up);
         lastElection = electing ? at : before.lastElection;
-        boolean repeats = member.repeats(previous) && membership.equals(before.membership);
+        boolean repeats = member.repeats(previous)
+                && membership.equals(before.membership)
+                && claimants.size() == before.claimants.size();
         // Last, because each of these reads the rest of this state.
         pictures = before.pictures.with(before, this, repeats && before.isSteady(at));
         List<ServingHistory> served = new ArrayList<>(before.serving);
@@ -132,10 +146,11 @@ public final class ClusterState {
 
     /** The state before the first reading. */
     public static ClusterState initial(WatchPlan plan) {
-        return unscraped(plan, LeaderHistory.NONE, ServiceHistory.NONE);
+        return unscraped(plan, LeaderHistory.NONE, ServiceHistory.NONE, DroppedVoters.NONE);
     }
 
-    private static ClusterState unscraped(WatchPlan plan, LeaderHistory history, ServiceHistory service) {
+    private static ClusterState unscraped(
+            WatchPlan plan, LeaderHistory history, ServiceHistory service, DroppedVoters droppedVoters) {
         return new ClusterState(
                 plan,
                 plan.members().stream().map(ObservedMember::new).toList(),
@@ -146,7 +161,9 @@ public final class ClusterState {
                 null,
                 Instant.MIN,
                 List.of(),
-                Departures.NONE);
+                Departures.NONE,
+                droppedVoters,
+                SharedIds.NONE);
     }
 
     /** The state after a reading. A late reading of a member that is no longer configured changes nothing. */
@@ -193,12 +210,14 @@ public final class ClusterState {
                 pictures,
                 lastElection,
                 approvals,
-                departures);
+                departures,
+                droppedVoters,
+                sharedIds);
     }
 
     /** Drops everything that has a timestamp. */
     ClusterState afterClockJump() {
-        return unscraped(plan, history, service.afterClockJump());
+        return unscraped(plan, history, service.afterClockJump(), droppedVoters);
     }
 
     public WatchPlan plan() {
@@ -363,6 +382,16 @@ public final class ClusterState {
         return membership;
     }
 
+    /** The former voters that could elect a leader among themselves. */
+    public DroppedVoters droppedVoters() {
+        return droppedVoters;
+    }
+
+    /** Whether the member leads, and another process is proven to lead under the same id. The id still has only one vote. */
+    public boolean leadsUnderSharedId(String name) {
+        return sharedIds.hasRival(name);
+    }
+
     /** Whether every member that has an endpoint has been scraped, successfully or not. */
     public boolean allScraped() {
         for (ObservedMember member : members) {
@@ -470,12 +499,13 @@ public final class ClusterState {
                 >= membership.majority();
     }
 
-    private static List<ObservedMember> claimants(List<ObservedMember> members, Membership membership) {
+    private static List<ObservedMember> claimants(
+            List<ObservedMember> members, Membership membership, SharedIds sharedIds) {
         List<ObservedMember> claimants = new ArrayList<>(1);
         for (ObservedMember member : members) {
             if (member.signals().isTrue(Signal.LEADS)
                     && !member.signals().isFalse(Signal.IN_GROUP)
-                    && membership.group().contains(member.name())) {
+                    && (membership.group().contains(member.name()) || sharedIds.hasRival(member.name()))) {
                 claimants.add(member);
             }
         }

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Which members form the consensus group and which of them vote. The cluster's own member list takes precedence, then the
@@ -23,7 +24,7 @@ import java.util.stream.Collectors;
  *
  * @param group the configured members that replicate the log, without duplicates
  * @param voters those of the group that vote
- * @param duplicates for each member whose address leads to another configured member, that member
+ * @param duplicates for each member that reports the id of another configured member, that member
  * @param size the size of the group, including members that are not configured
  * @param votes the number of voters, including members that are not configured
  * @param unconfirmed how many of the votes are known only from metrics, and may belong to learners
@@ -79,13 +80,23 @@ public record Membership(
 
     static Membership of(WatchPlan plan, List<ObservedMember> members, int unwatchedPeers) {
         Map<String, String> duplicates = findDuplicates(plan, members);
-        List<ObservedMember> distinct = members.stream()
-                .filter(member -> !duplicates.containsKey(member.name()))
-                .toList();
+        List<ObservedMember> distinct = distinct(members, duplicates);
         MemberStatus report = bestReport(distinct);
         return report.members() == null
                 ? fromMetrics(plan, distinct, duplicates, report.knownIds(), unwatchedPeers)
                 : fromList(plan, distinct, duplicates, report.members());
+    }
+
+    /** The member list that this membership of these members follows; null without one. */
+    @Nullable
+    List<MemberStatus.Peer> listAmong(List<ObservedMember> members) {
+        return listed ? bestReport(distinct(members, duplicates)).members() : null;
+    }
+
+    private static List<ObservedMember> distinct(List<ObservedMember> members, Map<String, String> duplicates) {
+        return members.stream()
+                .filter(member -> !duplicates.containsKey(member.name()))
+                .toList();
     }
 
     /** Whether a reading changed any input of {@link #of}. */

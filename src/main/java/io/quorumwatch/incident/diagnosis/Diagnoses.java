@@ -33,6 +33,7 @@ public final class Diagnoses {
             new CrashDiagnosis(),
             new GroupDiagnosis(),
             new MembershipDiagnosis(),
+            new SharedIdDiagnosis(),
             new CertificateDiagnosis(),
             new DescriptorDiagnosis(),
             new SightDiagnosis(),

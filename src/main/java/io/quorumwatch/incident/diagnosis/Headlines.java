@@ -66,6 +66,9 @@ public final class Headlines {
         String template = templates.get(
                 subjects.isEmpty() && templates.containsKey(cause + ".cluster") ? cause + ".cluster" : cause);
         template = template == null ? null : withDetails(template, details);
+        if (template != null && template.contains(DETAIL)) {
+            template = templates.get(cause + ".cluster");
+        }
         if (template == null || template.contains(DETAIL) || (subjects.isEmpty() && template.contains(SUBJECTS))) {
             return Prose.about(summary(file, cause, subjects), subjects);
         }

@@ -45,7 +45,9 @@ final class MembershipDiagnosis implements Diagnosis {
             hypotheses.add(Hypothesis.likely(OUTDATED, null, proof, () -> step).provenBy(proof));
         }
         List<Fact> duplicates = new ArrayList<>();
-        new TreeMap<>(state.membership().duplicates()).forEach((duplicate, original) -> {
+        Map<String, String> aliases = new TreeMap<>(state.membership().duplicates());
+        aliases.keySet().removeIf(state::leadsUnderSharedId);
+        aliases.forEach((duplicate, original) -> {
             Fact same = Fact.observed(() -> "the addresses of " + duplicate + " and " + original
                     + " lead to the same member, so one member is not monitored");
             duplicates.add(same);

@@ -38,7 +38,10 @@ final class StartDiagnosis implements Diagnosis {
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        return List.of(splitAtStart(file, now));
+        // Leaders with one id never come together, whichever of them restarts.
+        return file.leaders().stream().anyMatch(file.state()::leadsUnderSharedId)
+                ? List.of()
+                : List.of(splitAtStart(file, now));
     }
 
     private static Hypothesis splitAtStart(CaseFile file, Instant now) {

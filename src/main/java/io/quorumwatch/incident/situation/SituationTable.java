@@ -20,7 +20,7 @@ public final class SituationTable {
 
     private static final List<Row> STOP_LOSING_DATA = List.of(
             row("maintenance", "A maintenance window covers every firing condition", Scene::maintenance),
-            row("split-brain", "Two sides accept writes", s -> s.proven("split-brain"))
+            row("split-brain", "Two sides accept writes", s -> s.proven("shared-id", "split-brain"))
                     .beforeAnyPage(),
             row(
                             "former-leader",
@@ -75,7 +75,8 @@ public final class SituationTable {
                     s -> s.proven("leader-stuck")));
 
     private static final List<Row> RESTORE_MEMBERS = List.of(
-            row("fenced", "A second leader has been stopped", Scene::fenced).titled(Title.OWN),
+            row("fenced", "A second leader, or a voter of a dropped majority, must stay stopped", Scene::fenced)
+                    .titled(Title.OWN),
             row("never-started", "The cluster started without a member", s -> s.proven(Cause.MEMBER_NEVER_JOINED)),
             row(
                     "member-removed",

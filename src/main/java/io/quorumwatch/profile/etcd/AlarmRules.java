@@ -17,6 +17,7 @@ import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.Rules;
+import io.quorumwatch.state.Membership;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,10 +136,9 @@ public final class AlarmRules implements Rules {
     private void assessSpace(
             Instant now, ClusterView view, MemberView member, @Nullable Alarm alarm, Findings findings) {
         String name = member.name();
-        Supplier<Map<String, Object>> evidence = () -> evidence(alarm)
+        Supplier<Map<String, Object>> evidence = () -> withSpace(evidence(alarm), now, view)
                 .number("value", share(member))
                 .number("limit", FullDatabases.FULL)
-                .with("has_room", view.count(each -> each.seen(now) && !(share(each) < ROOM_BELOW)) == 0)
                 .number("writes_taken", fullDatabases.writesSinceFull(name))
                 .number(WRITES_WHEN_FULL, fullDatabases.writesWhenFull(name))
                 .get();
@@ -151,6 +151,32 @@ public final class AlarmRules implements Rules {
         } else {
             findings.reportSeen(fullDatabases.refuses(name, readings), DATABASE_FULL, name, now, evidence);
         }
+    }
+
+    /**
+     * Adds which members are full, because an alarm can also name members with room. Where every current reading shows room, it adds the
+     * members without one, any of which may raise the alarm again.
+     */
+    private static Evidence withSpace(Evidence evidence, Instant now, ClusterView view) {
+        List<String> full = new ArrayList<>();
+        List<String> unchecked = new ArrayList<>();
+        boolean room = true;
+        Membership membership = view.state().membership();
+        for (MemberView member : view.committee()) {
+            if (!member.observed().up() || !member.seen(now) || Double.isNaN(share(member))) {
+                unchecked.add(member.name());
+            } else if (share(member) >= ROOM_BELOW) {
+                room = false;
+                if (FullDatabases.mayRejectWrite(member.signals())) {
+                    full.add(member.name());
+                }
+            }
+        }
+        unchecked.removeAll(membership.removed());
+        membership.unwatched().forEach(voter -> unchecked.add(voter.name()));
+        return evidence.with("has_room", room && unchecked.isEmpty())
+                .with("unchecked", room && !unchecked.isEmpty() ? unchecked : null)
+                .with("full", full.isEmpty() ? null : full);
     }
 
     private static Evidence evidence(@Nullable Alarm alarm) {

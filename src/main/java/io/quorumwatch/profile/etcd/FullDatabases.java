@@ -95,6 +95,12 @@ final class FullDatabases {
         }
     }
 
+    /** Whether the database is at its quota, or so close that a write may not fit. */
+    static boolean mayRejectWrite(Signals signals) {
+        return isAtQuota(signals)
+                || signals.get(Signal.DATABASE_QUOTA_BYTES) - signals.get(Signal.DATABASE_BYTES) < LARGEST_WRITE;
+    }
+
     private static boolean isAtQuota(Signals signals) {
         return signals.get(Signal.DATABASE_BYTES) / signals.get(Signal.DATABASE_QUOTA_BYTES) >= FULL;
     }

@@ -70,7 +70,12 @@ public record Leadership(
     public static boolean onlyOneCanCommit(List<ObservedMember> leaders) {
         return leaders.stream()
                 .allMatch(leader -> leader.signals().has(Signal.MAJORITY_INDEX)
-                        && leaders.stream().allMatch(other -> other.equals(leader) || leader.linkTo(other) != null));
+                        && leaders.stream().allMatch(other -> other.equals(leader) || isPeer(leader, other)));
+    }
+
+    private static boolean isPeer(ObservedMember leader, ObservedMember other) {
+        String id = leader.identity();
+        return leader.linkTo(other) != null && (id == null || !id.equals(other.identity()));
     }
 
     /** Whether at least one member is proven to lead. */

@@ -51,6 +51,7 @@
 "failure: tls": the TLS handshake fails
 "watchdog_failed": the watchdog of a replica has failed
 "has_room": space has been freed
+"unchecked": a member has no current reading of its database
 "maybe_removed": it may have been removed
 "parameter": a parameter is the only evidence
 "says": the member reports a reason

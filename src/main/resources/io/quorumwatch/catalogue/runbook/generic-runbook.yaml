@@ -411,6 +411,32 @@ causes:
     remedy:
       step: Correct the address of {member} or {detail.original} in the agent's configuration.
       action: {repair: agent}
+  shared-id:
+    summary: Separate processes lead under one member id, so each accepts writes that the others lack.
+    proof: Their start times or counters differ in three consecutive rounds.
+    scope: cluster
+    explains: [voter-unwatched, history-lost, connectivity, leadership, history, progress]
+    data-at-risk: true
+    remedy:
+      brief: Stop the clients that write, and stop all {term:leaders} but one. Keep the data of each.
+      step: >-
+        Stop the clients that write. Choose the {term:leader} whose data to continue with, and stop the others. Keep the data of each,
+        because each can have writes that the others lack.
+      action: [{run: pause-writes, of: none}, {stop: none}]
+      then: {run: backup, of: all}
+  voter-dropped:
+    summary: The member list dropped a majority of its voters, which could elect a leader of their own on their old data.
+    proof: Two consecutive member lists.
+    explains: [member-down]
+    remedy: &voter-dropped
+      brief: Do not start {member} on its old data, even if an earlier step said to start it. Keep a copy of that data.
+      step: >-
+        Do not start {member} on its old data, even if an earlier step said to start it, and disable its start at boot. Keep a copy of that
+        data. If the remaining {term:members} have the data that you want, replace the dropped ones, which needs no approval; see
+        `quorumwatch recover {cluster} --lost MEMBERS` or the system's own procedure.
+        To accept the smaller {term:cluster}, take them out of the agent's configuration or lower the parameter committee-size. To go
+        back to the old data, first stop the remaining {term:members} and copy theirs.
+      action: {run: backup}
   split-at-start:
     summary: The members did not all connect when they started, and may have elected several leaders.
     proof: The agent saw several leaders during the start, and there still are or progress has stopped.
@@ -655,6 +681,13 @@ remedies:
       If you leave voters out on purpose, set the parameter committee-size.
     action: {inspect: [membership, process], of: none}
     then: {repair: agent}
+  voter-dropped.stopped: *voter-dropped
+  shared-id.stopped:
+    brief: Copy the data of {member}, and do not start it as it is beside another {term:leader}.
+    step: >-
+      Copy the data of {member}, which can have writes that the others lack. Only one of the {term:members} that shared an id may run on its
+      data. Replace the others with new {term:members} that have ids of their own, by the system's own procedure.
+    action: {run: backup}
   member-stopped.removed:
     brief: Find out whether {member} was removed on purpose. If so, take it out of the agent's configuration.
     step: >-

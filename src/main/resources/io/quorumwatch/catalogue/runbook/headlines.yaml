@@ -64,6 +64,9 @@ certificate-expiring: a certificate for {subjects} {is} at or near its expiry
 disk-stalled: disk writes on {subjects} {are} hanging
 disk-slow: disk writes on {subjects} {are} slow
 disk-full: "{subjects} {cannot} write to disk"
+shared-id: "{detail.leaders} {are} leading separately under one member id (split brain)"
+voter-dropped: "{subjects} {is} no longer in the member list"
+voter-dropped.stopped: "{subjects} {is} no longer in the member list"
 split-brain: "{subjects} {is} acting as a second {term:leader} (split brain)"
 split-brain.cluster: several {term:members} {are} acting as {term:leader} (split brain)
 

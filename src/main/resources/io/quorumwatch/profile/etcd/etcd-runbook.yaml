@@ -89,6 +89,17 @@ causes:
             Disarming clears every alarm, so use this command, which refuses while CORRUPT is armed:
             `alarms=$(etcdctl alarm list) && ! echo "$alarms" | grep CORRUPT && etcdctl alarm disarm`.
         action: {run: disarm}
+      - if: [detail.unchecked]
+        brief: >-
+          Check the database size and quota of {detail.unchecked}, which the agent cannot read. Once every member has room or is stopped,
+          disarm the alarm as the full procedure shows.
+        step:
+          - >-
+            The agent has no current reading of {detail.unchecked}. Compare the size of member/snap/db there with --quota-backend-bytes, and
+            raise a quota that is too low. Disarm the NOSPACE alarm once every member has room or is stopped.
+          - *disarm
+        action: {inspect: data, of: voters}
+        then: {run: disarm}
       - if: [database-full]
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
         brief: &database-full-brief >-
@@ -492,7 +503,7 @@ remedies:
 
 headlines:
   client-overload: "{subjects} {is} overloaded by expensive requests"
-  database-full: the database of {subjects} {has} reached its quota
+  database-full: the database of {detail.full} {has} reached its quota
   database-full.cluster: the database {has} reached its quota
   data-corrupted: etcd's consistency check {has} failed
   revision-diverged: the {term:members} {are} holding different data

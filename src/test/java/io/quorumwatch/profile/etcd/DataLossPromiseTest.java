@@ -33,6 +33,8 @@ public class DataLossPromiseTest {
             "revision-diverged",
             "old-members-return",
             "history-diverging",
+            "restored-apart",
+            "history-diverging",
             "power-cut-restored",
             "history-lost");
 

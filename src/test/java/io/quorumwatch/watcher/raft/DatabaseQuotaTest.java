@@ -25,6 +25,15 @@ class DatabaseQuotaTest {
     }
 
     @Test
+    void aMemberWithRoomIsNotNamedAsFull() {
+        scene.actor(1).says(Signal.DATABASE_BYTES, 0.4 * QUOTA);
+        scene.actor(1).says(Signal.DATABASE_QUOTA_BYTES, QUOTA);
+        databaseHolds(QUOTA);
+        scene.run(3);
+        assertThat(scene.verdict(DATABASE_FULL, "server-2").texts("full")).containsExactly("server-2");
+    }
+
+    @Test
     void aDatabaseThatNearsItsQuotaIsNotFull() {
         databaseHolds(0.97 * QUOTA);
         scene.run(15);
