@@ -387,7 +387,9 @@ final class IncidentFacts {
         if (leadership.leaders().isEmpty()) {
             return List.of();
         }
-        if (leadership.leaders().size() > 1 && state.plan().condition(OWN_CLUSTER) != null) {
+        if (leadership.leaders().size() > 1
+                && (state.plan().condition(OWN_CLUSTER) != null
+                        || leadership.leaders().stream().anyMatch(state::leadsUnderSharedId))) {
             return List.of(new IncidentFact(
                     Kind.LEADING, leadership.leaders(), List.of(), leadership.since(), sides(leadership.leaders())));
         }

@@ -13,6 +13,7 @@ import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.MemberView.Sight;
 import io.quorumwatch.judge.RivalLeaders;
 import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.state.Membership;
 import io.quorumwatch.watcher.rule.Rule;
 import java.time.Instant;
 import java.util.List;
@@ -55,10 +56,11 @@ final class HistoryDiverging implements Rule {
         }
     }
 
-    /** A member that was recovered alone is the whole cluster, once those that it no longer lists have stopped. */
+    /** A member that was recovered alone is the whole cluster, once those that it no longer lists, or that had its id, have stopped. */
     private static int witnessesNeeded(Instant now, ClusterView view) {
-        boolean recoveredAlone = view.state().membership().voters().size() == 1
-                && !view.state().membership().removed().isEmpty()
+        Membership membership = view.state().membership();
+        boolean recoveredAlone = membership.voters().size() == 1
+                && !(membership.removed().isEmpty() && membership.duplicates().isEmpty())
                 && view.count(member -> member.sight(now) != Sight.GONE) == 1;
         return recoveredAlone ? 1 : 2;
     }

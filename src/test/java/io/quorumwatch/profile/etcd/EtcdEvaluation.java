@@ -86,6 +86,10 @@ final class EtcdEvaluation {
         return names(panel.standing(latest().answeredAt()));
     }
 
+    List<Verdict> standing() {
+        return panel.standing(latest().answeredAt());
+    }
+
     List<String> everFired() {
         return names(verdicts);
     }
