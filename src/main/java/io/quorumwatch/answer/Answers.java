@@ -259,7 +259,8 @@ public final class Answers {
         }
         if (!service.serves() || cluster.state().timeline().kind() != ServiceTimeline.Kind.SERVING) {
             return unknown(
-                    service.reason() == Service.Reason.CANNOT_SEE
+                    service.reason() != null
+                                    && Service.isUnseen(service.reason().word())
                             ? "needs a response from more " + term("members")
                             : "needs fresh proof of service");
         }

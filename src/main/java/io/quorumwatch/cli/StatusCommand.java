@@ -283,7 +283,7 @@ final class StatusCommand implements Callable<Integer> {
     }
 
     /** A condition keeps its key, which its alert and the configuration also use. */
-    private static String describe(String reason) {
+    static String describe(String reason) {
         return switch (reason) {
             case "not-looked-yet" -> "the first scrapes have not finished";
             case "no-members" -> "no members are known";
@@ -297,6 +297,19 @@ final class StatusCommand implements Callable<Integer> {
             case "no-leader" -> "not serving: no leader has a quorum";
             case "writes-failing" -> "not serving: the write check fails";
             case "members-failing" -> "not serving: every member fails its clients, or the leader cannot commit";
+            case "member-cut-off" -> "the only member in view hears neither a leader nor a majority";
+            case "member-stalled" -> "the only member in view applies entries late, or not at all";
+            case "member-unhealthy" -> "the only member in view reports an error";
+            case "member-starting" -> "the only member in view is starting";
+            case "member-stopping" -> "the only member in view is shutting down";
+            case "no-signal" -> "the members do not export what a condition needs";
+            case "needs-time" -> "a condition needs a longer history";
+            case "member-unseen" -> "a member does not respond";
+            case "no-single-leader" -> "there is not exactly one leader";
+            case "no-commit-yet" -> "a member has committed nothing since it started";
+            case "rule-failed" -> "a rule or watcher has failed";
+            case "undetermined" -> "a watcher cannot determine its condition";
+            case "removal-stalled" -> "the guard keeps refusing the removal of a pod";
             case "backfilling" -> "earlier blocks are still being scanned";
             case "paused" -> "the agent was paused";
             case "clock-jumped" -> "the agent's clock jumped";
