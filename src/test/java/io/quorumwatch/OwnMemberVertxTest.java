@@ -151,6 +151,16 @@ class OwnMemberVertxTest {
         assertSilentFor(20);
     }
 
+    @Test
+    void aDeposedLeaderStaysReadyUnderANewAgentUntilFurtherEntriesWait() throws Exception {
+        start(Setup.VOTERS, reply("follower", "n2", "n2").put("pending_proposals", 5));
+        assertSilentFor(10);
+
+        replyWith(reply("follower", "n2", "n2").put("pending_proposals", 6));
+        world.run(8);
+        assertThat(world.status("orders")).isEqualTo(HealthStatus.NOT_READY);
+    }
+
     static Stream<Arguments> cutOffs() {
         return Stream.of(Setup.values())
                 .flatMap(setup -> Stream.of(

@@ -169,6 +169,33 @@ class RaftSelfReportVertxTest {
         assertThat(world.advice("n2").getMap()).containsEntry("safe", false);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 50})
+    void theStepNamesALostClosureOnlyIfTheLeaderKeepsUpWithItsLog(int pending) throws Exception {
+        start();
+        world.member(
+                "n1", () -> leader("n2", "n3").put("oldest_wait_seconds", 6).put("pending_proposals", pending));
+        world.run(25);
+
+        assertOneMessage("is not completing writes in time");
+        assertThat(world.step().contains("closure that never ran")).isEqualTo(pending < 50);
+    }
+
+    @Test
+    void aNewAgentDoesNotRelyOnAFollowerThatWasAlreadyStuck() throws Exception {
+        world.member(
+                "n1",
+                () -> reply("leader", "n1", "n2", "n3").put("commit_index", 9).put("applied_index", 9));
+        world.member(
+                "n2", () -> reply("follower", "n1", "n1").put("commit_index", 9).put("applied_index", 9));
+        world.member("n3", () -> reply("follower", "n1", "n1").put("pending_proposals", 2));
+        world.watch("n1", "n2", "n3");
+        world.run(15);
+
+        assertThat(world.get("/health/orders/members/n3")).contains("not-serving");
+        assertThat(world.advice("n2").getMap()).containsEntry("safe", false);
+    }
+
     @Test
     void aRelapseNeverHasTheStartOfTheOutageBefore() throws Exception {
         start();

@@ -97,6 +97,7 @@ public final class ReplyDiagnosis implements Diagnosis {
     /** A new leader helps only if the delay is this one's own, which a majority shows by applying entries. */
     private static Hypothesis overdue(ClusterState state, MemberCase leader, Instant now) {
         double applied = leader.history().observed().signals().get(Signal.APPLIED_INDEX);
+        boolean keepsUp = leader.history().observed().signals().isTrue(ApplyHistory.KEEPING_UP);
         long applying = state.members().stream()
                 .filter(each -> state.membership().voters().contains(each.name())
                         && state.serving(each.name(), now).serves())
@@ -110,6 +111,7 @@ public final class ReplyDiagnosis implements Diagnosis {
                 List.of(Fact.observed(
                         () -> leader.name() + ": it leads, and a proposal has waited longer than proposal-timeout")),
                 () -> Step.of(OVERDUE, leader)
+                        .with("keeps_up", keepsUp)
                         .with("majority_applies", applying >= state.membership().majority()));
     }
 

@@ -56,4 +56,5 @@
 "parameter": a parameter is the only evidence
 "says": the member reports a reason
 "majority_applies: true": a majority of the voters still applies entries
+"keeps_up: true": the leader keeps up with its log
 "votes: 2": there are two voters

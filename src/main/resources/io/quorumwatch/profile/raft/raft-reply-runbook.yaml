@@ -32,6 +32,18 @@ causes:
     explains: [apply-stalled, progress]
     before: member-stopped
     remedy:
+      - if: [detail.keeps_up=true, detail.majority_applies=true]
+        brief: Take a thread dump of {member} and look for a closure that never ran, then {restart}.
+        step:
+          - &closure >-
+            {member} keeps up with its log, so its application may have skipped the callback of one proposal. Check whether other writes
+            succeed, and look for a closure that never ran.
+          - Take a thread dump of {member}, then {restart}. Writes that timed out may still take effect.
+        action: [{inspect: log}, {restart: member}]
+      - if: [detail.keeps_up=true]
+        brief: Take a thread dump of {member}, and look for a closure that never ran.
+        step: [*closure, "If they fail, take a thread dump of {member} to see what they wait for."]
+        action: {inspect: log}
       - if: [detail.majority_applies=true]
         brief: Take a thread dump of {member}, then {restart}.
         step: >-
