@@ -3,6 +3,7 @@ package io.quorumwatch.custom;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.internal.HostExceptions;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Deadline;
@@ -129,6 +130,7 @@ final class WatcherLoop {
         try {
             return Objects.requireNonNull(registration.watcher().holds(view), "the watcher returned no future");
         } catch (Throwable error) {
+            HostExceptions.report(Objects.requireNonNullElse(registration.verticle(), context), error);
             return Future.failedFuture(error);
         }
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.internal;
 
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
 import java.util.SortedMap;
@@ -58,6 +59,9 @@ public final class ErrorBarrier {
         } catch (Throwable error) {
             if (failures == null) {
                 throw error;
+            }
+            if (!failures.byPart().containsKey(part)) {
+                HostExceptions.report(Vertx.currentContext(), error);
             }
             // The description goes to receivers, so it leaves out the exception's message, which may contain anything.
             report(part, "threw " + error.getClass().getName(), error);

@@ -1,6 +1,8 @@
 package io.quorumwatch.raft;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorumwatch.internal.HostExceptions;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
@@ -32,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * }</pre>
  *
  * <p>The supplier is called for each request. If it throws or its future fails, the request fails with the code 500, and the member's state
- * is unknown. The exception is logged and not sent, because it may contain secrets. To say that the member itself has failed, use
- * {@link RaftReply#setError}.
+ * is unknown. The exception is logged and not sent, because it may contain secrets. One that is thrown also goes to the exception handler
+ * of Vert.x. To say that the member itself has failed, use {@link RaftReply#setError}.
  */
 public final class RaftReplyHandler implements Handler<RoutingContext> {
 
@@ -69,8 +71,11 @@ public final class RaftReplyHandler implements Handler<RoutingContext> {
                 new ArrayBlockingQueue<>(MAX_QUEUED_REQUESTS),
                 new DefaultThreadFactory("quorumwatch-raft-reply", true),
                 new ThreadPoolExecutor.DiscardOldestPolicy());
-        return new RaftReplyHandler(() ->
-                Future.fromCompletionStage(CompletableFuture.supplyAsync(supplier, worker), Vertx.currentContext()));
+        return new RaftReplyHandler(() -> {
+            Context caller = Vertx.currentContext();
+            return Future.fromCompletionStage(
+                    CompletableFuture.supplyAsync(() -> HostExceptions.call(caller, supplier), worker), caller);
+        });
     }
 
     /** Creates a handler for a reply that takes an asynchronous call. The supplier runs on an event loop, and must not block. */
@@ -108,7 +113,7 @@ public final class RaftReplyHandler implements Handler<RoutingContext> {
     /** Only the first of consecutive failures is logged, because requests repeat every second. */
     private Future<JsonObject> reply() {
         return Future.succeededFuture()
-                .compose(started -> supplier.get())
+                .compose(started -> HostExceptions.call(Vertx.currentContext(), supplier))
                 .map(RaftReply::toJson)
                 .andThen(result -> {
                     if (!failing.getAndSet(result.failed()) && result.failed()) {

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A cluster's leader and the state of each member. While no agent responds, it has no leader and no members. Immutable. */
@@ -23,24 +24,27 @@ public final class ClusterMembers {
         UNKNOWN
     }
 
-    private ClusterMembers(@Nullable String leader, Map<String, State> states, Map<String, String> reasons) {
+    /** Creates a value with which a test can call a handler directly. Both maps are by the name of the member, and are copied. */
+    public ClusterMembers(@Nullable String leader, Map<String, State> states, Map<String, String> reasons) {
         this.leader = leader;
-        this.states = Collections.unmodifiableMap(states);
-        this.reasons = reasons;
+        this.states = Collections.unmodifiableMap(new TreeMap<>(states));
+        this.reasons = new TreeMap<>(reasons);
     }
 
     /** An agent before 0.8.0 sends neither field. */
     static ClusterMembers fromJson(JsonObject report) {
         Map<String, State> states = new TreeMap<>();
         Map<String, String> reasons = new TreeMap<>();
-        JsonObject members = report.getJsonObject("members", JsonObject.of());
+        JsonObject members = report.getValue("members") == null
+                ? JsonObject.of()
+                : ReplyFields.object(report, "members", Function.identity());
         for (String name : members.fieldNames()) {
-            JsonObject member = members.getJsonObject(name);
+            JsonObject member = ReplyFields.object(members, name, Function.identity());
             states.put(
                     name,
-                    switch (member.getString("state", "")) {
+                    switch (String.valueOf(member.getValue("state"))) {
                         case "serving" -> State.SERVING;
-                        case "not-serving" -> State.NOT_SERVING;
+                        case "not-serving", "not_serving" -> State.NOT_SERVING;
                         default -> State.UNKNOWN;
                     });
             reasons.compute(name, (same, none) -> member.getString("reason"));

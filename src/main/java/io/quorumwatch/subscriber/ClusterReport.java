@@ -8,7 +8,6 @@ import io.quorumwatch.bus.JsonForm;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -58,13 +57,15 @@ public record ClusterReport(
     }
 
     static ClusterReport fromJson(JsonObject json) {
-        JsonObject incident = json.getJsonObject("incident");
+        Incident incident = json.getValue("incident") == null
+                ? null
+                : ReplyFields.object(json, "incident", fields -> JsonForm.read(Incident.class, plain(fields)));
         return new ClusterReport(
                         json.getString("watched"),
-                        constant(Impact.Service.class, json.getString("service")),
-                        constant(HealthStatus.class, json.getString("status")),
+                        ReplyFields.constant(json, "service", Impact.Service.class),
+                        ReplyFields.constant(json, "status", HealthStatus.class),
                         json.getString("reason"),
-                        incident == null ? null : JsonForm.read(Incident.class, plain(incident)))
+                        incident)
                 .consistent();
     }
 
@@ -99,9 +100,5 @@ public record ClusterReport(
     /** The bus copies a body into nested {@code JsonObject}s, and {@link JsonForm} reads maps and lists. */
     private static Map<String, Object> plain(JsonObject json) {
         return new JsonObject(json.toBuffer()).getMap();
-    }
-
-    private static <T extends Enum<T>> T constant(Class<T> type, String word) {
-        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 }

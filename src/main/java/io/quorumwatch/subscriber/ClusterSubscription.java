@@ -2,6 +2,7 @@ package io.quorumwatch.subscriber;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
+import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.SystemClock;
@@ -9,18 +10,18 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
-import java.lang.annotation.ElementType;
-import java.lang.annotation.Target;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Follows one cluster on the event bus.
@@ -32,15 +33,21 @@ import org.jspecify.annotations.Nullable;
  * <p>The handler gets the current state first, and then each change. It may be opened before the agent is deployed, and outlives it: while
  * no agent responds, the service is {@code UNKNOWN}. The handler runs on the caller's context, and undeploying the calling verticle ends the
  * subscription. On a clustered bus, it asks the agent in its own JVM first, and then the others.
+ *
+ * <p>Vert.x reports an exception of the handler like that of any other, and later reports still arrive. To test a handler, use
+ * {@link FakeCluster}.
  */
 public final class ClusterSubscription {
 
     /** Silence on the bus does not show that the agent is gone, and a message can be lost. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(2);
 
+    private static final Logger logger = LoggerFactory.getLogger(ClusterSubscription.class);
+
     private final AgentClock clock = new SystemClock();
     private final Context context;
     private final EventBus bus;
+    private final OpenSubscriptions subscriptions;
     private final String cluster;
     private final BiConsumer<ClusterReport, ClusterMembers> handler;
     private final boolean followsMembers;
@@ -50,9 +57,10 @@ public final class ClusterSubscription {
     private ClusterMembers lastMembers = ClusterMembers.UNKNOWN;
     private boolean requesting;
     private boolean outdated;
+    private boolean unreadable;
+    private boolean faked;
     private volatile boolean closed;
-
-    private record Reply(ClusterReport report, ClusterMembers members) {}
+    private volatile Runnable removeUndeployHook = () -> {};
 
     private ClusterSubscription(
             Vertx vertx, String cluster, boolean followsMembers, BiConsumer<ClusterReport, ClusterMembers> handler) {
@@ -61,6 +69,7 @@ public final class ClusterSubscription {
         this.handler = handler;
         context = vertx.getOrCreateContext();
         bus = vertx.eventBus();
+        subscriptions = OpenSubscriptions.of(vertx);
         heartbeat = new PollLoop(Timers.of(vertx), clock, HEARTBEAT, this::refresh);
     }
 
@@ -78,19 +87,49 @@ public final class ClusterSubscription {
     }
 
     private ClusterSubscription started() {
+        subscriptions.add(this);
+        if (context.deploymentID() != null) {
+            removeUndeployHook = VertxInternals.onUndeploy(context, this::markClosed);
+        }
         context.runOnContext(now -> start());
         return this;
     }
 
     /** Ends the subscription. May be called from any thread. */
     public void close() {
-        closed = true;
+        markClosed();
+        removeUndeployHook.run();
         context.runOnContext(now -> {
             heartbeat.stop();
             consumers.forEach(consumer -> {
                 var unused = consumer.unregister();
             });
         });
+    }
+
+    private void markClosed() {
+        closed = true;
+        subscriptions.remove(this);
+    }
+
+    String cluster() {
+        return cluster;
+    }
+
+    /** Delivers a fake's state, and ignores agents from then on. The result fails with what the handler throws. */
+    Future<Void> fake(ClusterReply reply) {
+        Promise<Void> handled = Promise.promise();
+        context.runOnContext(now -> {
+            faked = true;
+            try {
+                deliver(reply.report(), followsMembers ? reply.members() : ClusterMembers.UNKNOWN);
+            } catch (Throwable error) {
+                handled.fail(error);
+                throw error;
+            }
+            handled.complete();
+        });
+        return handled.future();
     }
 
     private void start() {
@@ -107,39 +146,68 @@ public final class ClusterSubscription {
     /** One request at a time keeps the reports in order. */
     private void refresh() {
         outdated = requesting;
-        if (requesting || closed) {
+        if (requesting || closed || faked) {
             return;
         }
         requesting = true;
         var unused = ClusterRequest.send(
                         this::request, context.owner().isClustered(), Timers.of(context.owner()), clock)
-                .map(reply -> new Reply(
-                        ClusterReport.fromJson(reply),
-                        followsMembers ? ClusterMembers.fromJson(reply) : ClusterMembers.UNKNOWN))
-                .otherwise(failure -> new Reply(
+                .map(this::read)
+                .otherwise(failure -> new ClusterReply(
                         ClusterReport.unknown(cluster, ClusterReport.NO_AGENT, last == null ? null : last.incident()),
                         ClusterMembers.UNKNOWN))
-                .onSuccess(this::accept);
+                // A future without a context would swallow the handler's exception.
+                .onSuccess(reply -> context.runOnContext(now -> accept(reply)));
     }
 
     private Future<JsonObject> request(DeliveryOptions options) {
-        return bus.request(Addresses.CLUSTER_REQUEST, cluster, options)
-                .map(reply -> (JsonObject) Objects.requireNonNull(reply.body()));
+        return bus.request(Addresses.CLUSTER_REQUEST, cluster, options).map(reply -> {
+            if (reply.body() instanceof JsonObject json) {
+                return json;
+            }
+            throw logged(new IllegalArgumentException("the reply is not a JsonObject"));
+        });
     }
 
-    private void accept(Reply reply) {
+    private ClusterReply read(JsonObject json) {
+        try {
+            ClusterReply reply = new ClusterReply(
+                    ClusterReport.fromJson(json),
+                    followsMembers ? ClusterMembers.fromJson(json) : ClusterMembers.UNKNOWN);
+            unreadable = false;
+            return reply;
+        } catch (RuntimeException malformed) {
+            throw logged(malformed);
+        }
+    }
+
+    /** Only the first of consecutive unreadable replies is logged, because each heartbeat brings another. */
+    private RuntimeException logged(RuntimeException malformed) {
+        if (!unreadable) {
+            logger.atWarn()
+                    .addKeyValue("cluster_id", cluster)
+                    .setCause(malformed)
+                    .log("cluster_reply_unreadable");
+        }
+        unreadable = true;
+        return malformed;
+    }
+
+    private void accept(ClusterReply reply) {
         requesting = false;
         if (outdated) {
             refresh();
         }
-        if (!closed && !(reply.report().repeats(last) && reply.members().equals(lastMembers))) {
-            last = reply.report();
-            lastMembers = reply.members();
-            handler.accept(reply.report(), reply.members());
+        if (!faked) {
+            deliver(reply.report(), reply.members());
         }
     }
 
-    /** Error Prone knows it by its name. */
-    @Target(ElementType.METHOD)
-    private @interface CanIgnoreReturnValue {}
+    private void deliver(ClusterReport report, ClusterMembers members) {
+        if (!closed && !(report.repeats(last) && members.equals(lastMembers))) {
+            last = report;
+            lastMembers = members;
+            handler.accept(report, members);
+        }
+    }
 }

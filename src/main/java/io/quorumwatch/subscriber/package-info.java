@@ -1,4 +1,4 @@
-/** Follows one cluster on the event bus. {@code ClusterSubscription} and {@code ClusterReport} are the API; the endpoint is internal. */
+/** Follows one cluster on the event bus. Every public type is supported API, except for {@code ClusterEndpoint}. */
 @NullMarked
 package io.quorumwatch.subscriber;
 

@@ -2,9 +2,14 @@ package io.quorumwatch.web;
 
 import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.handler.codec.http.TooLongHttpLineException;
+import io.quorumwatch.internal.HostExceptions;
 import io.quorumwatch.internal.LimitText;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
+import io.vertx.ext.web.RoutingContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What is said to requests that nobody answers, in the one form of all refusals. */
 final class Refusals {
@@ -25,6 +30,8 @@ final class Refusals {
             "send at most " + LimitText.bytes(WebLimits.DEFAULT.headerBytes()) + " of headers");
     private static final Answer MALFORMED = Answer.refusal(400, "malformed request", "send a valid HTTP/1.1 request");
 
+    private static final Logger logger = LoggerFactory.getLogger(Refusals.class);
+
     private Refusals() {}
 
     static void mount(Router router) {
@@ -34,7 +41,17 @@ final class Refusals {
                 405,
                 request -> Answer.methodNotAllowed(AllowedMethods.of(router, request.normalizedPath()))
                         .to(request.request()));
-        router.errorHandler(500, request -> FAULT.to(request.request()));
+        router.errorHandler(500, Refusals::internalError);
+    }
+
+    /** A router with an error handler no longer logs what its routes throw. */
+    private static void internalError(RoutingContext request) {
+        Throwable failure = request.failure();
+        if (failure != null) {
+            logger.error("route_failed", failure);
+            HostExceptions.report(Vertx.currentContext(), failure);
+        }
+        FAULT.to(request.request());
     }
 
     /** For what Netty could not make a request of. The connection is beyond repair. */

@@ -1,0 +1,4 @@
+package io.quorumwatch.subscriber;
+
+/** What a subscription learns from one reply. */
+record ClusterReply(ClusterReport report, ClusterMembers members) {}
