@@ -13,11 +13,13 @@ import io.quorumwatch.custom.WatcherRegistry;
 import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.internal.HostExceptions;
 import io.quorumwatch.internal.VertxSupport;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.web.DeferredRouter;
 import io.quorumwatch.wiring.AgentRuntime;
 import io.quorumwatch.wiring.HealthProcedures;
 import io.quorumwatch.wiring.OwnRaftMembers;
@@ -50,7 +52,6 @@ public final class Agent extends VerticleBase {
     private volatile @Nullable AgentOptions options;
     private volatile @Nullable AgentRuntime runtime;
     private final WatcherRegistry watchers;
-    private final OwnRaftMembers raftMembers = new OwnRaftMembers();
 
     /** Creates an agent whose {@link AgentOptions} are the configuration of its deployment, as for deployment by class name. */
     public Agent() {
@@ -95,7 +96,6 @@ public final class Agent extends VerticleBase {
         }
         AgentOptions given = Objects.requireNonNullElseGet(options, () -> new AgentOptions(config()));
         options = given;
-        given.raftHandlers().forEach((group, handler) -> raftMembers.serve(vertx.eventBus(), group, handler));
         return context.executeBlocking(() -> build(given)).compose(built -> {
             Future<Void> started = built.start(context);
             runtime = built;
@@ -106,13 +106,14 @@ public final class Agent extends VerticleBase {
     private AgentRuntime build(AgentOptions options) throws InvalidConfigException {
         AgentConfig config = options.load();
         AgentRuntime built = new AgentRuntime(
-                config,
-                Objects.requireNonNullElseGet(options.registry(), VertxMetrics::newRegistry),
-                Profiles.load(),
-                new SystemClock(),
-                Agents.loadWebConfig(config),
-                options.routes(),
-                watchers);
+                        config,
+                        Objects.requireNonNullElseGet(options.registry(), VertxMetrics::newRegistry),
+                        Profiles.load(),
+                        new SystemClock(),
+                        Agents.loadWebConfig(config),
+                        options.routes(),
+                        watchers)
+                .withRaftHandlers(options.raftHandlers());
         return options.interceptsEventBus() ? built.interceptBus() : built;
     }
 
@@ -155,9 +156,12 @@ public final class Agent extends VerticleBase {
      *     {@link IllegalArgumentException} if its name is taken, and with an {@link IllegalStateException} if the agent is not running
      */
     public Future<Void> addCluster(JsonObject cluster) {
-        JsonObject copy = cluster.copy();
+        return add(AgentOptions.copyOf(cluster), null);
+    }
+
+    private Future<Void> add(JsonObject cluster, @Nullable RaftReplyHandler handler) {
         AgentOptions defaults = Objects.requireNonNullElseGet(options, AgentOptions::new);
-        return whenDeployed(running -> running.addCluster(() -> defaults.loadCluster(copy)));
+        return whenDeployed(running -> running.addCluster(() -> defaults.loadCluster(cluster), handler));
     }
 
     /** Like {@link #addCluster(JsonObject)}, for a group with the profile {@code raft} of which the agent sees only this JVM's own member. */
@@ -168,27 +172,29 @@ public final class Agent extends VerticleBase {
     /** Like {@link #addRaftGroup(String, String, RaftReplyHandler)}, with {@code name} and any other keys of a cluster except its members. */
     public Future<Void> addRaftGroup(JsonObject group, String member, RaftReplyHandler handler) {
         Objects.requireNonNull(handler, "handler");
-        JsonObject cluster = OwnRaftMembers.cluster(group, member);
-        return whenDeployed(
-                running -> raftMembers.add(context, cluster.getString("name"), handler, () -> addCluster(cluster)));
+        return add(OwnRaftMembers.cluster(AgentOptions.copyOf(group), member), handler);
     }
 
     /**
-     * Stops watching a cluster that was added to the running agent, and removes its watchers. Its open incident ends as no longer monitored.
+     * Stops watching a cluster that was added to the running agent or with {@link AgentOptions#addRaftGroup}, and removes its watchers.
+     * Its open incident ends as no longer monitored.
      *
-     * @return completes when the cluster is not watched, also if it never was. It fails with an {@link IllegalArgumentException} for a
-     *     cluster of the configuration, which only a reload removes
+     * @return completes when the cluster is not watched, also if it never was. It fails with an {@link IllegalArgumentException} for any
+     *     other cluster of the configuration, which only a reload removes
      */
     public Future<Void> removeCluster(String name) {
-        return whenDeployed(running -> running.removeCluster(name))
-                .onSuccess(removed -> context.runOnContext(now -> raftMembers.remove(name)));
+        return whenDeployed(running -> running.removeCluster(name));
     }
 
     private Future<Void> whenDeployed(Function<AgentRuntime, Future<Void>> change) {
+        return isDeployed()
+                ? forHost(change.apply(deployed()))
+                : Future.failedFuture(new IllegalStateException("the agent has not been deployed yet"));
+    }
+
+    private boolean isDeployed() {
         AgentRuntime running = runtime;
-        return running == null || !running.isStarted()
-                ? Future.failedFuture(new IllegalStateException("the agent has not been deployed yet"))
-                : change.apply(running);
+        return running != null && running.isStarted();
     }
 
     /** Returns what {@code /health} shows. It is {@code not_ready} before the agent has started and after it has stopped. */
@@ -212,11 +218,12 @@ public final class Agent extends VerticleBase {
     }
 
     /**
-     * Creates a router with the HTTP API and the web UI of the deployed agent, without the WebSocket bridge. Create one in each verticle
+     * Creates a router with the HTTP API and the web UI, without the WebSocket bridge. Create one in each verticle
      * that has a server, and mount it ahead of any {@code BodyHandler}. The host authenticates readers; writes still need their tokens.
+     * It returns 503 before the agent is deployed and after it has stopped.
      */
     public Router router() {
-        return deployed().router();
+        return isDeployed() ? deployed().router() : DeferredRouter.create(this::isDeployed, this::router);
     }
 
     /** Returns the {@code HOST:PORT} that the deployed agent is bound to, or {@code none} if it has no HTTP server. */
@@ -231,16 +238,17 @@ public final class Agent extends VerticleBase {
 
     /** Like {@link #reload(AgentConfig, WebConfig)}, and keeps the current users and certificate. */
     public Future<Void> reload(AgentConfig next) {
-        return deployed().reload(next, null);
+        return forHost(deployed().reload(next, null));
     }
 
     /**
      * Applies a configuration. Unchanged clusters and members keep their state. Settings that need a restart are logged and left as they are.
+     * A configuration carries no {@link RaftReplyHandler}, so each Raft group keeps the one that it has.
      *
-     * @return fails if the certificate cannot be read, and then nothing has changed
+     * @return fails if the certificate cannot be read, or if the agent has no handler for one of the Raft groups. Nothing has changed then
      */
     public Future<Void> reload(AgentConfig next, WebConfig nextWeb) {
-        return deployed().reload(next, nextWeb);
+        return forHost(deployed().reload(next, nextWeb));
     }
 
     /** Reports that a new configuration was rejected, as {@code config-reload-failed}. The current one stays active. */
@@ -250,7 +258,12 @@ public final class Agent extends VerticleBase {
 
     /** Stops the agent as undeploying does, but leaves this verticle deployed. It also interrupts a start, which then fails. */
     public Future<Void> shutDown() {
-        return runtime == null ? Future.succeededFuture() : runtime.stop();
+        return isDeployed() ? forHost(deployed().stop()) : Future.succeededFuture();
+    }
+
+    /** A call that is refused at once needs no context, and Vert.x may have closed by then. */
+    private Future<Void> forHost(Future<Void> result) {
+        return result.failed() ? result : HostExceptions.onCallerContext(vertx, result);
     }
 
     private AgentRuntime deployed() {

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.raft.RaftReplyHandler;
@@ -12,6 +13,7 @@ import io.quorumwatch.wiring.OwnRaftMembers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Their JSON form has the keys of the configuration file, or the single key {@code config-file}. Unlike a file, settings in code open no
  * port and write no journal unless they ask for it. They are validated when the agent is deployed. As in a file,
  * <code>${NAME}</code> in a value is an environment variable, so write <code>$${</code> for a literal <code>${</code>, or use a {@code -file} key.
+ * A duration is either a {@link Duration} or text such as {@code 3s}.
  */
 public final class AgentOptions {
 
@@ -41,7 +44,7 @@ public final class AgentOptions {
     }
 
     public AgentOptions(JsonObject json) {
-        this.json = json.copy();
+        this.json = copyOf(json);
     }
 
     public AgentOptions(AgentOptions other) {
@@ -78,7 +81,7 @@ public final class AgentOptions {
 
     /** Sets the receivers, with the keys of the configuration file's {@code notify}. */
     public AgentOptions setNotify(JsonObject notify) {
-        json.put("notify", notify.copy());
+        json.put("notify", copyOf(notify));
         return this;
     }
 
@@ -89,7 +92,7 @@ public final class AgentOptions {
 
     /** Adds a cluster with any of the keys that it can have in the configuration file. */
     public AgentOptions addCluster(JsonObject cluster) {
-        json.put("clusters", json.getJsonArray("clusters", new JsonArray()).add(cluster.copy()));
+        json.put("clusters", json.getJsonArray("clusters", new JsonArray()).add(copyOf(cluster)));
         return this;
     }
 
@@ -100,7 +103,7 @@ public final class AgentOptions {
 
     /** Like {@link #addRaftGroup(String, String, RaftReplyHandler)}, with {@code name} and any other keys of a cluster except its members. */
     public AgentOptions addRaftGroup(JsonObject group, String member, RaftReplyHandler handler) {
-        JsonObject cluster = OwnRaftMembers.cluster(group, member);
+        JsonObject cluster = OwnRaftMembers.cluster(copyOf(group), member);
         raftHandlers.put(cluster.getString("name"), Objects.requireNonNull(handler, "handler"));
         return addCluster(cluster);
     }
@@ -160,6 +163,27 @@ public final class AgentOptions {
             }
         }
         return new AgentOptions(settings).addCluster(cluster).load().clusters().get(0);
+    }
+
+    /** Returns a deep copy in which each {@link Duration} is written as in a file. */
+    static JsonObject copyOf(JsonObject settings) {
+        return ((JsonObject) withDurationsAsText(settings)).copy();
+    }
+
+    private static Object withDurationsAsText(Object value) {
+        if (value instanceof JsonObject object) {
+            JsonObject converted = new JsonObject();
+            object.forEach(field -> converted.put(field.getKey(), withDurationsAsText(field.getValue())));
+            return converted;
+        }
+        if (value instanceof JsonArray array) {
+            return new JsonArray(
+                    array.stream().map(AgentOptions::withDurationsAsText).toList());
+        }
+        if (value instanceof Duration duration) {
+            return (duration.isNegative() ? "-" : "") + DurationText.format(duration.abs());
+        }
+        return value;
     }
 
     static JsonObject cluster(String name, String profile, String... members) {

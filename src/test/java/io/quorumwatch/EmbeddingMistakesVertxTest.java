@@ -2,6 +2,7 @@ package io.quorumwatch;
 
 import static io.quorumwatch.EmbeddingHost.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -11,23 +12,31 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.subscriber.ClusterSubscription;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.HttpProbe;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** What an embedding application easily gets wrong. */
@@ -37,11 +46,15 @@ import org.slf4j.LoggerFactory;
 class EmbeddingMistakesVertxTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.quorumwatch.health.VerdictAddresses");
+    private final Logger subscriptions = (Logger) LoggerFactory.getLogger(ClusterSubscription.class);
     private final List<String> logged = new CopyOnWriteArrayList<>();
     private final AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
         @Override
         protected void append(ILoggingEvent event) {
-            logged.add(event.getMessage() + event.getKeyValuePairs());
+            String cause = event.getThrowableProxy() == null
+                    ? ""
+                    : event.getThrowableProxy().getMessage();
+            logged.add(event.getMessage() + event.getKeyValuePairs() + cause);
         }
     };
 
@@ -52,11 +65,13 @@ class EmbeddingMistakesVertxTest {
         host = new EmbeddingHost(vertx);
         appender.start();
         logger.addAppender(appender);
+        subscriptions.addAppender(appender);
     }
 
     @AfterEach
     void detach() {
         logger.detachAppender(appender);
+        subscriptions.detachAppender(appender);
     }
 
     private static void publishTwice(Vertx vertx, String address, String cluster, Concern concern, String condition) {
@@ -129,5 +144,55 @@ class EmbeddingMistakesVertxTest {
         URI target = bare.resolve(response.headers().firstValue("location").orElseThrow());
         assertThat(target).hasPath("/ops/qw/").hasQuery("a=b");
         assertThat(host.send(HttpRequest.newBuilder(target)).statusCode()).isEqualTo(200);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, field service is missing", "false, the reply is not a JsonObject"})
+    void anUnreadableReplyIsLoggedOnce(boolean isJson, String error, Vertx vertx) {
+        AtomicInteger requests = new AtomicInteger();
+        vertx.eventBus().consumer(Addresses.CLUSTER_REQUEST, request -> {
+            request.reply(isJson ? new JsonObject() : "serving");
+            if (requests.incrementAndGet() < 3) {
+                vertx.eventBus().publish(Addresses.HEALTH, "changed");
+            }
+        });
+        ClusterSubscription.open(vertx, "kv", report -> {});
+
+        await(() -> assertThat(requests).hasValueGreaterThan(2));
+        assertThat(logged).singleElement().asString().contains("cluster_reply_unreadable", "kv", error);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/ops/qw", ""})
+    void aRouterFromBeforeTheDeploymentServesAfterIt(String path, Vertx vertx) throws Exception {
+        Agent agent = new Agent(new AgentOptions());
+        Router router = path.isEmpty() ? agent.router() : Router.router(vertx);
+        if (!path.isEmpty()) {
+            router.route(path + "/*").subRouter(agent.router());
+        }
+        int port = vertx.createHttpServer()
+                .requestHandler(router)
+                .listen(0, "127.0.0.1")
+                .await()
+                .actualPort();
+        HttpProbe http = new HttpProbe(URI.create("http://127.0.0.1:" + port));
+        assertThat(http.get(path + "/health").status()).isEqualTo(503);
+
+        vertx.deployVerticle(agent).await();
+        assertThat(http.get(path + "/api/v1/clusters").status()).isEqualTo(200);
+        assertThat(http.get(path + "/").body()).contains("<html");
+        assertThat(http.get(path + "/absent").status()).isEqualTo(404);
+    }
+
+    @Test
+    void aDurationIsValidatedLikeItsText() throws Exception {
+        JsonObject cluster =
+                AgentOptions.cluster("kv", "etcd", "127.0.0.1:1").put("poll-every", Duration.ofMillis(2500));
+        AgentOptions options = new AgentOptions(JsonObject.of("clusters", List.of(cluster)));
+        assertThat(options.load().clusters().get(0).pollEvery()).hasMillis(2500);
+
+        cluster.put("poll-every", Duration.ofSeconds(-3));
+        assertThatThrownBy(() -> new AgentOptions().addCluster(cluster).load())
+                .hasMessageContainingAll("poll-every", "-3s");
     }
 }

@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.raft.RaftLifecycle;
 import io.quorumwatch.raft.RaftReply;
 import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.raft.RaftRole;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,6 +36,40 @@ class RaftHandlersVertxTest {
         Agent agent = world.agent;
         router.get("/" + group + "/raft").handler(handler);
         return agent.addRaftGroup(group, "n1", handler);
+    }
+
+    static AgentOptions options(
+            Router router, String member, List<String> groups, Map<String, Supplier<RaftReply>> opened) {
+        Supplier<RaftReply> starting = () -> new RaftReply().setLifecycle(RaftLifecycle.STARTING);
+        AgentOptions options = new AgentOptions();
+        for (String group : groups) {
+            RaftReplyHandler handler = RaftReplyHandler.createBlocking(
+                    () -> opened.getOrDefault(group, starting).get());
+            router.get("/" + group + "/raft").handler(handler);
+            options = options.addRaftGroup(group, member, handler);
+        }
+        return options;
+    }
+
+    @Test
+    void theRecipeIsNotReadyUntilEachKnownGroupRunsOrIsRemoved() throws Exception {
+        Map<String, Supplier<RaftReply>> opened = new ConcurrentHashMap<>();
+        Runnable notReady = () -> assertThat(world.agent.health().status()).isEqualTo(HealthStatus.NOT_READY);
+        world.deploy(options(router, "n1", List.of("orders", "shard7"), opened));
+        world.time.run(Duration.ofSeconds(3), notReady);
+
+        opened.put(
+                "orders",
+                () -> new RaftReply().setRole(RaftRole.FOLLOWER).setLeader("n2").setPeers(List.of("n2")));
+        world.time.eventually(
+                "one group runs",
+                () -> assertThat(world.status("orders").healthy()).isTrue());
+        world.time.run(Duration.ofSeconds(3), notReady);
+
+        world.await(world.agent.removeCluster("shard7"));
+        world.time.eventually(
+                "it is ready",
+                () -> assertThat(world.agent.health().status().healthy()).isTrue());
     }
 
     @Test

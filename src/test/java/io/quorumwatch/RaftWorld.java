@@ -12,6 +12,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.VirtualVertx;
 import io.quorumwatch.wiring.AgentRuntime;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -42,6 +43,8 @@ final class RaftWorld implements AutoCloseable {
 
     /** The statuses that {@code orders} had during the latest {@link #run}. */
     final Set<HealthStatus> statuses = ConcurrentHashMap.newKeySet();
+
+    final DeploymentOptions deploymentOptions = new DeploymentOptions();
 
     private final Map<String, MessageConsumer<?>> consumers = new ConcurrentHashMap<>();
     private final Map<String, Supplier<JsonObject>> replies = new ConcurrentHashMap<>();
@@ -97,13 +100,14 @@ final class RaftWorld implements AutoCloseable {
         BusCodec.registerAll(vertx.eventBus());
         vertx.eventBus().<Incident>localConsumer(Addresses.INCIDENT, message -> incidents.add(message.body()));
         agent = new Agent(new AgentRuntime(
-                options.setId("a").load(),
-                VertxMetrics.newRegistry(),
-                Profiles.load(),
-                time,
-                WebConfig.OPEN,
-                List.of()));
-        deployment = Waiting.await(vertx.deployVerticle(agent));
+                        options.setId("a").load(),
+                        VertxMetrics.newRegistry(),
+                        Profiles.load(),
+                        time,
+                        WebConfig.OPEN,
+                        List.of())
+                .withRaftHandlers(options.raftHandlers()));
+        deployment = Waiting.await(vertx.deployVerticle(agent, deploymentOptions));
     }
 
     void undeploy() throws TimeoutException {

@@ -44,6 +44,8 @@ class RestartedHostVertxTest {
                 .setJournalDirectory(directory.resolve("state"))
                 .setNotify(JsonObject.of("pagerduty", JsonArray.of(receiver)));
         world.member("n1", () -> reply("candidate", null));
+        // The host's own key must not be taken for the mark of the executable.
+        world.deploymentOptions.setConfig(JsonObject.of("standalone", true));
         world.deploy(options);
         addTheGroup();
         run(70);
@@ -83,6 +85,21 @@ class RestartedHostVertxTest {
                 .extracting(Incident::id, Incident::resolution)
                 .containsExactly(incident, Resolution.REMOVED);
         world.time.eventually("the resolution", () -> assertThat(actions()).endsWith("resolve"));
+    }
+
+    @Test
+    void aGroupThatWasDownGetsNoAllowanceButANewOneDoes() throws Exception {
+        assertThat(world.agent.health().status().healthy()).isTrue();
+        world.member("up", () -> reply("leader", "up"));
+        Waiting.await(world.agent.addCluster(cluster("serving", "up")));
+        run(3);
+        Waiting.await(world.agent.addCluster(cluster("new", "absent")));
+        run(1);
+        assertThat(world.agent.health().status().healthy()).isTrue();
+
+        addTheGroup();
+        run(1);
+        assertThat(world.agent.health().status().healthy()).isFalse();
     }
 
     private void restartAndWait() throws Exception {

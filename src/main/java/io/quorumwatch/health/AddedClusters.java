@@ -26,9 +26,10 @@ final class AddedClusters {
     /** Null until the first configuration, whose clusters are not new. */
     private @Nullable Set<String> configured;
 
-    void configure(Set<String> names, long nanos) {
+    /** A cluster that returns {@code inOutage} after a restart is not new. */
+    void configure(Set<String> names, Set<String> inOutage, long nanos) {
         for (String name : names) {
-            if (configured != null && !configured.contains(name)) {
+            if (configured != null && !configured.contains(name) && !inOutage.contains(name)) {
                 addedAtNanos.put(name, nanos);
             }
         }

@@ -143,11 +143,11 @@ public final class HealthAggregator extends VerticleBase {
     }
 
     /** Announces the configured clusters, of which an agent in a fleet watches only some. Call it before deployment, and on each change. */
-    public void configure(Set<String> clusters) {
+    public void configure(Set<String> clusters, Set<String> inOutage) {
         if (context == null) {
-            added.configure(clusters, clock.nanos());
+            added.configure(clusters, inOutage, clock.nanos());
         } else {
-            context.runOnContext(now -> added.configure(clusters, clock.nanos()));
+            context.runOnContext(now -> added.configure(clusters, inOutage, clock.nanos()));
         }
     }
 

@@ -23,6 +23,7 @@ import io.quorumwatch.metrics.DetailCollector;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.concern.ConcernRules;
+import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.source.discovery.DiscoveryFailure;
 import io.quorumwatch.source.discovery.DiscoveryListener;
 import io.quorumwatch.source.discovery.DiscoverySettings;
@@ -45,7 +46,6 @@ import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,6 +53,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -72,8 +73,6 @@ public final class AgentRuntime {
 
     /** How long {@code /health} returns {@code shutting_down} before the port closes, so that load balancers notice. */
     private static final Duration GRACE = Duration.ofSeconds(1);
-
-    private static final String STANDALONE = "standalone";
 
     private static final Logger logger = LoggerFactory.getLogger("io.quorumwatch.Agent");
 
@@ -96,6 +95,7 @@ public final class AgentRuntime {
     private final AgentConfig atStart;
     private final ActiveConfig active;
     private final ClusterChanges changes;
+    private final OwnRaftMembers raftMembers = new OwnRaftMembers();
     private final VertxClaim claim = new VertxClaim();
     private final @Nullable FleetAssembly fleet;
     private final Deployments parts = new Deployments(this::vertx);
@@ -179,7 +179,7 @@ public final class AgentRuntime {
         outputs.metrics().include(new DetailCollector(sources.details()));
         active = new ActiveConfig(config, plans, outputs, watchers, sources, selfMonitor);
         changes = new ClusterChanges(config, this::changeClusters);
-        outputs.health().configure(ClusterChanges.names(config));
+        outputs.health().configure(ClusterChanges.names(config), Set.of());
         fleet = transport == null
                 ? null
                 : new FleetAssembly(
@@ -202,9 +202,15 @@ public final class AgentRuntime {
         return this;
     }
 
+    /** Call before the start, with the handler of each of the configuration's own Raft groups. */
+    public AgentRuntime withRaftHandlers(Map<String, RaftReplyHandler> handlers) {
+        raftMembers.keep(handlers);
+        return this;
+    }
+
     /** Returns the options with which to deploy an agent that has no host, so that it awaits no {@linkplain #addCluster added} cluster. */
     public static DeploymentOptions standalone() {
-        return new DeploymentOptions().setConfig(JsonObject.of(STANDALONE, true));
+        return AwaitedClusters.withoutHost();
     }
 
     /** Call on the context of the verticle that owns the parts. */
@@ -216,12 +222,10 @@ public final class AgentRuntime {
         context = owner;
         BusCodec.registerAll(vertx().eventBus());
         registered.onChange(this::requestReplan);
-        JsonObject deployment = owner.config();
-        if (deployment == null || !deployment.containsKey(STANDALONE)) {
-            outputs.awaited().begin();
-        }
+        outputs.awaited().begin(owner);
         started = claim.acquire(vertx())
-                .compose(claimed -> parts.start(atStart.http().enabled() ? face : http.hosted()))
+                .compose(claimed -> raftMembers.start(vertx().eventBus(), active.requested()))
+                .compose(done -> parts.start(atStart.http().enabled() ? face : http.hosted()))
                 .compose(done -> parts.startTogether(http.healthPort()))
                 .compose(done -> parts.start(stateKeeper))
                 .compose(done -> parts.start(http.recorder()))
@@ -248,25 +252,13 @@ public final class AgentRuntime {
                 .compose(done -> parts.startTogether(http.guard()))
                 .compose(done -> ifServing(face::prepare))
                 .onSuccess(done -> parts.detachFrom(owner))
-                .onSuccess(done -> scheduleEndOfWait())
+                .onSuccess(done -> outputs.awaited().scheduleEnd(Timers.of(vertx()), clock, this::requestReplan))
                 .onSuccess(done -> logger.atInfo()
                         .addKeyValue("listen", listen())
                         .addKeyValue("clusters", active.clusters())
                         .log("agent_started"))
                 .recover(this::notStarted);
         return started;
-    }
-
-    private void scheduleEndOfWait() {
-        if (outputs.awaited().isWaiting()) {
-            new Alarm(Timers.of(vertx()), clock, this::endWait).setIn(AwaitedClusters.TIMEOUT);
-        }
-    }
-
-    /** Closes the restored incidents of the clusters that nobody has added. */
-    private void endWait() {
-        outputs.awaited().end();
-        requestReplan();
     }
 
     /** Vert.x undeploys all children of a verticle that fails to start at once, so a stop in progress must finish first. */
@@ -369,35 +361,43 @@ public final class AgentRuntime {
     }
 
     private Future<Void> applyReload(AgentConfig next, @Nullable WebConfig nextWeb) {
+        raftMembers.checkReload(next);
         return ifServing(() -> nextWeb == null ? Future.succeededFuture() : face.change(nextWeb))
                 .compose(changed -> {
                     logRestartKeys(next, nextWeb);
                     AgentConfig all = changes.addTo(next);
                     return prepare(all).compose(prepared -> {
-                        changes.configure(next);
+                        changes.configure(raftMembers.withoutRemoved(next));
                         return apply(all, () -> outputs.useReceivers(next.notification()));
                     });
                 });
     }
 
-    /** Watches one more cluster. {@code loader} runs on a worker thread. */
-    public Future<Void> addCluster(Callable<ClusterConfig> loader) {
+    /** Watches one more cluster. {@code loader} runs on a worker thread. Only a Raft group of the host has a handler. */
+    public Future<Void> addCluster(Callable<ClusterConfig> loader, @Nullable RaftReplyHandler handler) {
         return inCallOrder(
                 () -> {
                     ClusterConfig cluster = loader.call();
                     Prerequisites.check(atStart.withClusters(List.of(cluster)), profiles, fleet != null);
                     return cluster;
                 },
-                changes::add);
+                cluster -> {
+                    changes.checkAddition(cluster.name());
+                    if (handler != null) {
+                        raftMembers.serve(vertx().eventBus(), cluster.name(), handler);
+                    }
+                    return changes.add(cluster);
+                });
     }
 
-    /** Stops watching an added cluster, and removes its watchers. */
+    /** Stops watching an added cluster or a Raft group of the host, and removes its watchers. */
     public Future<Void> removeCluster(String name) {
         return inCallOrder(() -> name, cluster -> {
-            if (changes.isAdded(cluster)) {
+            changes.checkRemoval(cluster);
+            if (changes.has(cluster)) {
                 registered.removeAll(cluster);
             }
-            return changes.remove(cluster);
+            return raftMembers.remove(cluster, changes.remove(cluster));
         });
     }
 
@@ -429,7 +429,7 @@ public final class AgentRuntime {
     /** The receivers change before the clusters do. */
     private Future<Void> apply(AgentConfig next, Supplier<Future<Void>> changeReceivers) {
         configureWatchers(next);
-        outputs.health().configure(ClusterChanges.names(next));
+        outputs.health().configure(ClusterChanges.names(next), outputs.awaited().inOutage());
         if (fleet != null) {
             return changeReceivers.get().compose(changed -> fleet.reload(next));
         }

@@ -1,13 +1,23 @@
 package io.quorumwatch.wiring;
 
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Successors;
+import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Timers;
+import io.vertx.core.Context;
+import io.vertx.core.DeploymentOptions;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,13 +28,59 @@ import java.util.Set;
  */
 final class AwaitedClusters {
 
-    static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /** A key of the deployment's configuration. It is qualified, because a host may pass its own configuration there. */
+    private static final String NO_HOST = AwaitedClusters.class.getName() + ".no-host";
 
     private final Map<String, ClusterMemory> held = new HashMap<>();
+    private final Set<String> inOutage = new HashSet<>();
     private volatile boolean waiting;
 
-    void begin() {
-        waiting = true;
+    /** The options of a deployment that awaits no cluster. */
+    static DeploymentOptions withoutHost() {
+        return new DeploymentOptions().setConfig(JsonObject.of(NO_HOST, true));
+    }
+
+    /** Begins the wait, unless the agent was deployed {@link #withoutHost}. */
+    void begin(Context agent) {
+        JsonObject deployment = agent.config();
+        waiting = deployment == null || !deployment.containsKey(NO_HOST);
+    }
+
+    /** Ends the wait after its timeout. {@code replan} then closes the restored incidents of the clusters that nobody has added. */
+    void scheduleEnd(Timers timers, AgentClock clock, Runnable replan) {
+        if (waiting) {
+            new Alarm(timers, clock, () -> end(replan)).setIn(TIMEOUT);
+        }
+    }
+
+    private void end(Runnable replan) {
+        waiting = false;
+        replan.run();
+    }
+
+    void noteOutages(Remembered journal) {
+        journal.clusters().stream()
+                .filter(AwaitedClusters::hasOpenOutage)
+                .map(ClusterMemory::watched)
+                .forEach(inOutage::add);
+    }
+
+    /** An incident has an {@link Outage} only from its first page on. */
+    private static boolean hasOpenOutage(ClusterMemory memory) {
+        Incident incident = memory.open();
+        if (incident == null) {
+            return false;
+        }
+        Outage outage = Outage.of(incident);
+        Impact impact = incident.impact();
+        return (outage != null && outage.open()) || (impact != null && impact.service() != Impact.Service.SERVING);
+    }
+
+    /** The awaited clusters that were in an outage when the agent stopped. */
+    Set<String> inOutage() {
+        return waiting ? Set.copyOf(inOutage) : Set.of();
     }
 
     /** Whether a cluster that is missing may still be added. May be called from any thread. */
@@ -52,10 +108,7 @@ final class AwaitedClusters {
                 .filter(memory -> !waiting || present.contains(memory.watched()))
                 .toList();
         due.forEach(memory -> held.remove(memory.watched()));
+        inOutage.removeAll(present);
         return due;
-    }
-
-    void end() {
-        waiting = false;
     }
 }

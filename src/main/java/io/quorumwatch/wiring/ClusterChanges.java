@@ -35,23 +35,40 @@ final class ClusterChanges {
         this.apply = apply;
     }
 
-    Future<Void> add(ClusterConfig cluster) {
-        if (names(configured).contains(cluster.name()) || added.putIfAbsent(cluster.name(), cluster) != null) {
-            return Future.failedFuture(new IllegalArgumentException("there is already a cluster " + cluster.name()));
+    /** Throws {@link IllegalArgumentException} if the name is taken. */
+    void checkAddition(String name) {
+        if (has(name)) {
+            throw new IllegalArgumentException("there is already a cluster " + name);
         }
+    }
+
+    Future<Void> add(ClusterConfig cluster) {
+        added.put(cluster.name(), cluster);
         return enqueue();
     }
 
-    boolean isAdded(String name) {
-        return added.containsKey(name);
+    /** Throws {@link IllegalArgumentException} for a cluster of the configuration, unless it is a Raft group with a handler. */
+    void checkRemoval(String name) {
+        if (configured.clusters().stream()
+                .anyMatch(cluster -> cluster.name().equals(name) && !OwnRaftMembers.needsHandler(cluster))) {
+            throw new IllegalArgumentException(
+                    name + " is in the agent's configuration, so reload the configuration without it");
+        }
+    }
+
+    boolean has(String name) {
+        return added.containsKey(name) || names(configured).contains(name);
     }
 
     Future<Void> remove(String name) {
-        if (names(configured).contains(name)) {
-            return Future.failedFuture(new IllegalArgumentException(
-                    name + " is in the agent's configuration, so reload the configuration without it"));
+        if (!has(name)) {
+            return lastChange.otherwiseEmpty().mapEmpty();
         }
-        return added.remove(name) == null ? lastChange.otherwiseEmpty().mapEmpty() : enqueue();
+        added.remove(name);
+        configured = configured.withClusters(configured.clusters().stream()
+                .filter(cluster -> !cluster.name().equals(name))
+                .toList());
+        return enqueue();
     }
 
     /** Runs a reload after the pending additions and removals. It does not wait for an earlier reload, which it may replace. */

@@ -141,6 +141,7 @@ final class Outputs {
         if (journal.isKept()) {
             selfReport.journalOpened();
         }
+        awaited.noteOutages(journal.remembered());
         // A fleet keeps the incidents of awaited clusters itself.
         Remembered restored =
                 inFleet ? journal.remembered() : awaited.holdBack(journal.remembered(), plans.of(config.clusters()));

@@ -2,8 +2,10 @@ package io.quorumwatch.example;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.Agent;
+import io.quorumwatch.AgentOptions;
 import io.quorumwatch.Agents;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
@@ -12,9 +14,16 @@ import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.HttpProbe;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
+import io.vertx.micrometer.MicrometerMetricsFactory;
+import io.vertx.micrometer.MicrometerMetricsOptions;
+import io.vertx.micrometer.PrometheusScrapingHandler;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -78,6 +87,35 @@ class EmbeddingExampleVertxTest {
     }
 
     @Test
+    void sharesTheRegistryOfVertx() throws Exception {
+        AgentOptions options = new AgentOptions().setConfigFile(configFile);
+
+        PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+        Vertx vertx = Vertx.builder()
+                .with(new VertxOptions().setMetricsOptions(new MicrometerMetricsOptions().setEnabled(true)))
+                .withMetrics(new MicrometerMetricsFactory(registry))
+                .build();
+        Agent agent = new Agent(options.setRegistry(registry));
+        Router router = Router.router(vertx);
+        router.get("/metrics").blockingHandler(PrometheusScrapingHandler.create(registry));
+
+        try {
+            vertx.deployVerticle(agent).await();
+            int port = vertx.createHttpServer()
+                    .requestHandler(router)
+                    .listen(0, "127.0.0.1")
+                    .await()
+                    .actualPort();
+            assertThat(new HttpProbe(URI.create("http://127.0.0.1:" + port))
+                            .get("/metrics")
+                            .body())
+                    .contains("quorumwatch_info", "vertx_http_server");
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    @Test
     void anApplicationWithoutVertxReadsTheHealthUntilItCloses() throws Exception {
         ClusterMonitor monitor = new ClusterMonitor("127.0.0.1:" + member.port());
         try (monitor) {
@@ -104,6 +142,7 @@ class EmbeddingExampleVertxTest {
                 + sourceOf(ClusterFollower.class)
                 + sourceOf(ClusterMonitor.class)
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/StubbedAgentVertxTest.java"))
+                + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/FakeClusterVertxTest.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftAdapter.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftRoutes.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/JraftAdapter.java"))

@@ -1,0 +1,102 @@
+package io.quorumwatch;
+
+import static io.quorumwatch.EmbeddingHost.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.custom.WatcherOptions;
+import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.raft.RaftReplyHandler;
+import io.quorumwatch.subscriber.ClusterSubscription;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.HttpProbe;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.net.URI;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** An exception in a callback of the host reaches the exception handler of Vert.x. */
+@Timeout(Waiting.SECONDS)
+@ExtendWith(VertxExtension.class)
+class HostCallbacksVertxTest {
+
+    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+
+    @BeforeEach
+    void collectExceptions(Vertx vertx) {
+        vertx.exceptionHandler(error -> reported.add(error.getMessage()));
+    }
+
+    @Test
+    void aSubscriberThatThrowsGetsLaterReports(Vertx vertx) {
+        AtomicReference<String> service = new AtomicReference<>("serving");
+        vertx.eventBus()
+                .consumer(
+                        Addresses.CLUSTER_REQUEST,
+                        request -> request.reply(
+                                JsonObject.of("watched", "kv", "service", service.get(), "status", "ready")));
+        ClusterSubscription.open(vertx, "kv", report -> {
+            throw new IllegalStateException(report.service().name());
+        });
+        await(() -> assertThat(reported).containsOnly("SERVING"));
+
+        service.set("unknown");
+        await(() -> assertThat(reported).containsOnly("SERVING", "UNKNOWN"));
+    }
+
+    @Test
+    void aWatcherARouteAndEachKindOfRaftSupplierAreReported(Vertx vertx) throws Exception {
+        Agent agent = new Agent(new AgentOptions()
+                .setListen("127.0.0.1:0")
+                .addRoutes(router -> router.get("/own").handler(request -> {
+                    throw new IllegalStateException("route");
+                }))
+                .addRaftGroup("a", "n1", RaftReplyHandler.create(() -> {
+                    throw new IllegalStateException("direct");
+                }))
+                .addRaftGroup("b", "n1", RaftReplyHandler.createBlocking(() -> {
+                    throw new IllegalStateException("blocking");
+                }))
+                .addRaftGroup("c", "n1", RaftReplyHandler.createAsync(() -> {
+                    throw new IllegalStateException("async");
+                })));
+        agent.register("a", new WatcherOptions("late").setSummary("it is late").setStep("Hurry."), cluster -> {
+            throw new IllegalStateException("watcher");
+        });
+        vertx.deployVerticle(agent).await();
+
+        HttpProbe http = new HttpProbe(URI.create("http://" + agent.listen()));
+        assertThat(http.get("/own").status()).isEqualTo(500);
+        await(() -> assertThat(reported).containsOnly("route", "direct", "blocking", "async", "watcher"));
+    }
+
+    @Test
+    void aRuleOrDiagnosisBehindTheBarrierIsReported(Vertx vertx) {
+        vertx.runOnContext(now -> new ErrorBarrier(() -> 0).run("a rule", () -> {
+            throw new IllegalStateException("rule");
+        }));
+
+        await(() -> assertThat(reported).containsOnly("rule"));
+    }
+
+    @Test
+    void aListenerOfAChangeIsReported(Vertx vertx) throws Exception {
+        Agent agent = new Agent(new AgentOptions());
+        vertx.deployVerticle(agent).await();
+        var unusedAddition = agent.addCluster("a", "raft", "eventbus:a").onSuccess(done -> {
+            throw new IllegalStateException("addition");
+        });
+        var unusedReload = agent.reload(new AgentOptions().load()).onSuccess(done -> {
+            throw new IllegalStateException("reload");
+        });
+
+        await(() -> assertThat(reported).containsOnly("addition", "reload"));
+    }
+}
