@@ -1,5 +1,6 @@
 package example;
 
+import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.core.NodeImpl;
 import com.alipay.sofa.jraft.core.State;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -9,16 +10,18 @@ import io.quorumwatch.raft.RaftRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the state of a SOFAJRaft member. Its getters take a lock. */
 final class JraftAdapter {
 
     private final NodeImpl node;
-    private final Map<Object, Long> proposedAt = new ConcurrentHashMap<>();
+    private final AtomicLong proposals = new AtomicLong();
+    private final NavigableMap<Long, Long> proposedAt = new ConcurrentSkipListMap<>();
     private long previousLastIndex = Long.MAX_VALUE;
     private boolean caughtUp;
 
@@ -27,12 +30,20 @@ final class JraftAdapter {
     }
 
     /** Takes the future that a task's closure completes, and returns the one for the client. */
-    <T> CompletableFuture<T> track(CompletableFuture<T> proposal) {
-        Object key = new Object();
-        proposedAt.put(key, System.nanoTime());
+    CompletableFuture<Status> track(CompletableFuture<Status> proposal) {
+        long number = proposals.incrementAndGet();
+        proposedAt.put(number, System.nanoTime());
         // The client may cancel the copy or let it time out, while the proposal still waits.
-        return proposal.whenComplete((result, failure) -> proposedAt.remove(key))
+        return proposal.whenComplete((status, failure) -> finish(number, status))
                 .copy();
+    }
+
+    private void finish(long number, @Nullable Status status) {
+        proposedAt.remove(number);
+        if (status != null && status.isOk()) {
+            // Entries apply in order, so no older one still waits, even if its closure never ran.
+            proposedAt.headMap(number).clear();
+        }
     }
 
     synchronized RaftReply reply() {
@@ -49,6 +60,7 @@ final class JraftAdapter {
                         .setVoters(ids(node.listPeers()));
             }
             case STATE_FOLLOWER -> {
+                proposedAt.clear();
                 boolean learns = node.getCurrentConf().getLearners().contains(node.getServerId());
                 yield withProgress(reply, leader)
                         .setRole(learns ? RaftRole.LEARNER : RaftRole.FOLLOWER)

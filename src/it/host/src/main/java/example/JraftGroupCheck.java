@@ -29,6 +29,7 @@ public final class JraftGroupCheck extends GroupCheck<RaftProcesses> {
             }
             awaitWrites();
             await("a restart is approved under writes", () -> agent.approvesRestartOf("n1"));
+            aLostClosureStopsWaiting();
             for (String member : RaftMember.FOUNDERS) {
                 group.send(member, JraftMember.SHUT_DOWN);
                 await("a stopping member is not ready", () -> group.health(member) == 503);
@@ -39,6 +40,13 @@ public final class JraftGroupCheck extends GroupCheck<RaftProcesses> {
             }
             expectMessages(agent, 0);
         }
+    }
+
+    private void aLostClosureStopsWaiting() throws Exception {
+        String leader = leader();
+        group.send(leader, JraftMember.LOSE_CLOSURE);
+        awaitWrites();
+        await("no proposal waits", () -> group.reply(leader).getDouble("oldest_wait_seconds") == 0);
     }
 
     private void overdueProposalsPageAndTheLeaderMayRestart() throws Exception {

@@ -20,12 +20,16 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The process of one SOFAJRaft member, with the arguments of {@link RaftMember}. Each byte of its input is a command. */
 public final class JraftMember {
 
     /** From now on, it proposes five entries a second while it leads. */
     static final int WRITE = 'w';
+
+    /** Its state machine skips the next closure. */
+    static final int LOSE_CLOSURE = 'l';
 
     static final int HANG = 'h';
     static final int SHUT_DOWN = 's';
@@ -53,6 +57,7 @@ public final class JraftMember {
                                         200,
                                         TimeUnit.MILLISECONDS);
                     }
+                    case LOSE_CLOSURE -> log.losesClosure.set(true);
                     case HANG -> log.gate = new CompletableFuture<>();
                     case SHUT_DOWN -> node.shutdown();
                     default -> throw new IllegalArgumentException("no such command: " + command);
@@ -93,13 +98,14 @@ public final class JraftMember {
     /** Applies an entry once its gate is open. */
     private static final class Log extends StateMachineAdapter {
 
+        final AtomicBoolean losesClosure = new AtomicBoolean();
         volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
 
         @Override
         public void onApply(Iterator entries) {
             for (; entries.hasNext(); entries.next()) {
                 gate.join();
-                if (entries.done() != null) {
+                if (entries.done() != null && !losesClosure.getAndSet(false)) {
                     entries.done().run(Status.OK());
                 }
             }

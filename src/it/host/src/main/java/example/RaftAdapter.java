@@ -1,5 +1,6 @@
 package example;
 
+import io.quorumwatch.raft.RaftLifecycle;
 import io.quorumwatch.raft.RaftReply;
 import io.quorumwatch.raft.RaftRole;
 import java.util.List;
@@ -8,6 +9,7 @@ import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
 
 /** Reads the state of an Apache Ratis member. Some of its getters take a lock. */
 public final class RaftAdapter {
@@ -17,6 +19,10 @@ public final class RaftAdapter {
     static RaftReply reply(RaftServer.Division member) {
         DivisionInfo info = member.getInfo();
         RaftReply reply = new RaftReply().setId(member.getId().toString());
+        LifeCycle.State state = info.getLifeCycleState();
+        if (state == LifeCycle.State.NEW || state == LifeCycle.State.STARTING) {
+            return reply.setLifecycle(RaftLifecycle.STARTING);
+        }
         if (!info.isAlive()) {
             return reply.setError("Ratis is " + info.getLifeCycleState());
         }
