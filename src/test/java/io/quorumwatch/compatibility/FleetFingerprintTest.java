@@ -25,7 +25,8 @@ class FleetFingerprintTest {
                 "e58e805a",
                 "5764e7b9",
                 "39af69a8",
-                "343d1c9e"
+                "343d1c9e",
+                "13a7a97d"
             })
     void equalsThatOfTheRelease(String release) throws Exception {
         assertThat(fingerprints(release))

@@ -88,7 +88,8 @@ class HttpOutputVertxTest {
                     "e58e805a/http/",
                     "5764e7b9/http/",
                     "39af69a8/http/",
-                    "343d1c9e/http/")) {
+                    "343d1c9e/http/",
+                    "13a7a97d/http/")) {
                 Path file = Released.file(directory + fixture.getValue() + ".json");
                 fields.addAll(fields(fixture.getKey(), JSON.readTree(file.toFile())));
             }
@@ -104,7 +105,8 @@ class HttpOutputVertxTest {
                 + Files.readString(Released.file("e58e805a/series.txt"))
                 + Files.readString(Released.file("5764e7b9/series.txt"))
                 + Files.readString(Released.file("39af69a8/series.txt"))
-                + Files.readString(Released.file("343d1c9e/series.txt")));
+                + Files.readString(Released.file("343d1c9e/series.txt"))
+                + Files.readString(Released.file("13a7a97d/series.txt")));
 
         Eventually.passes("every released field and series is seen", Waiting.LIMIT, () -> {
             for (String path : FIXTURES.keySet()) {

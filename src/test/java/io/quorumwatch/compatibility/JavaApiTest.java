@@ -40,7 +40,8 @@ class JavaApiTest {
                 "api-e58e805a.jar",
                 "api-5764e7b9.jar",
                 "api-39af69a8.jar",
-                "api-343d1c9e.jar"
+                "api-343d1c9e.jar",
+                "api-13a7a97d.jar"
             })
     void keepsEveryReleasedClassAndMember(String release) throws Exception {
         Options options = Options.newDefault();

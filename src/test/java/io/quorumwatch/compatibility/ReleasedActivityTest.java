@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the releases stored about the past of a cluster. */
 class ReleasedActivityTest {
@@ -119,14 +121,15 @@ class ReleasedActivityTest {
                 .containsExactly("http://127.0.0.1:31110", "http://127.0.0.1:31111", "http://127.0.0.1:31112");
     }
 
-    @Test
-    void restoresTheOutageAndTheStopsThatLedToIt() throws IOException {
-        copy("343d1c9e", "history/status.json");
+    @ParameterizedTest
+    @CsvSource({"343d1c9e, 2027-01-02T07:19:00Z", "13a7a97d, 2027-01-03T08:58:00Z"})
+    void restoresTheOutageAndTheStopsThatLedToIt(String release, Instant now) throws IOException {
+        copy(release, "history/status.json");
         ClusterRecords records = new ClusterRecords();
 
         new RecordFile(StateDirectories.of(journal), records).restore();
 
-        RecordView record = records.view("kv", Instant.parse("2027-01-02T07:19:00Z"));
+        RecordView record = records.view("kv", now);
         assertThat(record.outages()).hasSize(1);
         assertThat(record.events()).extracting(event -> event.member()).containsExactly("etcd-3", "etcd-2");
     }

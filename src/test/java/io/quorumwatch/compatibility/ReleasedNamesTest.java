@@ -47,7 +47,8 @@ class ReleasedNamesTest {
                 "e58e805a",
                 "5764e7b9",
                 "39af69a8",
-                "343d1c9e"
+                "343d1c9e",
+                "13a7a97d"
             })
     void keepsMetricsSignalsConditionsCausesAndLimits(String release) throws IOException {
         Set<String> missing = new TreeSet<>(Files.readAllLines(Released.file(release + "/names.txt")));
@@ -68,7 +69,8 @@ class ReleasedNamesTest {
                 "e58e805a",
                 "5764e7b9",
                 "39af69a8",
-                "343d1c9e"
+                "343d1c9e",
+                "13a7a97d"
             })
     void keepsDocumentedRoutesAndJsonFields(String release) throws IOException {
         Set<String> missing = api(Released.file(release + "/openapi.yaml"));
@@ -90,7 +92,8 @@ class ReleasedNamesTest {
                 "/released/e58e805a/keys.txt",
                 "/released/5764e7b9/keys.txt",
                 "/released/39af69a8/keys.txt",
-                "/released/343d1c9e/keys.txt"
+                "/released/343d1c9e/keys.txt",
+                "/released/13a7a97d/keys.txt"
             },
             delimiter = '|')
     void keepsConfigurationAndProfileKeys(String file, String template, String keys) {
@@ -102,7 +105,17 @@ class ReleasedNamesTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"826ebd22", "72312fcd", "0a97c88f", "cb43af44", "e58e805a", "5764e7b9", "39af69a8", "343d1c9e"})
+            strings = {
+                "826ebd22",
+                "72312fcd",
+                "0a97c88f",
+                "cb43af44",
+                "e58e805a",
+                "5764e7b9",
+                "39af69a8",
+                "343d1c9e",
+                "13a7a97d"
+            })
     void keepsChartValues(String release) throws IOException {
         Set<String> missing = valuePaths("", yaml(Released.file(release + "/chart-values.yaml")));
         assertThat(missing).contains(".guard.certManager.enabled");

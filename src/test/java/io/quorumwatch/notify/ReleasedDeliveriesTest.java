@@ -9,13 +9,20 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ReleasedDeliveriesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"cb43af44", "e58e805a", "5764e7b9", "39af69a8", "343d1c9e"})
-    void anOpenOutageKeepsItsDeduplicationKey(String release, @TempDir Path journal) throws IOException {
+    @CsvSource({
+        "cb43af44, outage",
+        "e58e805a, outage",
+        "5764e7b9, outage",
+        "39af69a8, outage",
+        "343d1c9e, outage",
+        "13a7a97d, outage/1798966560"
+    })
+    void anOpenOutageKeepsItsDeduplicationKey(String release, String suffix, @TempDir Path journal) throws IOException {
         Files.copy(
                 Path.of("src/test/resources/released", release, "journal/deliveries.jsonl"),
                 journal.resolve(DeliveryFile.NAME));
@@ -27,7 +34,7 @@ class ReleasedDeliveriesTest {
         assertThat(content.alerts())
                 .filteredOn(StoredAlert::opened)
                 .extracting(each -> AlertText.dedupKey(each.alert()))
-                .contains("quorumwatch/kv/site=eu", "quorumwatch/kv/site=eu/outage");
+                .contains("quorumwatch/kv/site=eu", "quorumwatch/kv/site=eu/" + suffix);
     }
 
     @Test
