@@ -33,7 +33,7 @@ final class PlanRenderer {
 
     /** A profile that is older than these placeholders may have values with the same names. */
     private static final List<String> OVERRIDABLE =
-            List.of("members", "voters", "position", "highest-position", "highest-survivor");
+            List.of("members", "voters", "position", "highest-position", "highest-survivor", Step.UNCONFIGURED);
 
     private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 

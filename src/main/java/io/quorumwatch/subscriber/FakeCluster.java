@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>Every subscription to this name on the Vert.x instance follows the fake instead of an agent, whether it was opened before or after.
- * It gets every change, in order. The future of a change completes when all handlers have returned, and fails if one throws. Thread-safe.
+ * It gets every change, in order. The future of a change completes when all handlers have returned, and fails if one throws. A repeat
+ * of the current state calls no handler, so a test can await one for the first report of a new subscription. Thread-safe.
  */
 public final class FakeCluster {
 

@@ -34,6 +34,17 @@ class FakeClusterVertxTest {
     }
 
     @Test
+    void aRepeatAwaitsTheFirstReport(Vertx vertx) {
+        FakeCluster kv = FakeCluster.serving(vertx, "kv", "n1");
+        List<String> lines = new ArrayList<>();
+        vertx.deployVerticle(new ClusterFollower(lines::add)).await();
+
+        kv.serve("n1").await();
+
+        assertThat(lines).containsExactly("SERVING: no incident");
+    }
+
+    @Test
     void everyChangeArrivesInOrderAndOnlyForItsCluster(Vertx vertx) {
         FakeCluster kv = FakeCluster.serving(vertx, "kv", "n1", "n2");
         List<String> seen = new ArrayList<>();
