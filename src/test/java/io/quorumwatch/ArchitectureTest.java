@@ -188,6 +188,7 @@ class ArchitectureTest {
                 "AlertLabels",
                 "AllowedHosts",
                 "Deadline",
+                "Declarations",
                 "ErrorTrace",
                 "EventBusAddress",
                 "GuardConfig",

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.Question;
 import io.quorumwatch.catalogue.Question.Computed;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -93,12 +94,10 @@ public final class FigureText {
     /** A parameter at its default says nothing about this cluster. */
     private boolean isDefault(String name) {
         return state.plan().cluster().parameters().values().get(name) instanceof Long value
-                && state.plan().catalogue().runbook().stream()
-                        .map(file -> file.get("parameters").get(name).get("default"))
-                        .filter(declared -> !declared.isAbsent())
-                        .reduce((base, override) -> override)
-                        .filter(declared -> declared.text().equals(value.toString()))
-                        .isPresent();
+                && value.toString()
+                        .equals(Declarations.of(state.plan().catalogue())
+                                .parameterDefaults()
+                                .get(name));
     }
 
     private String leaders() {

@@ -188,11 +188,7 @@ public record RestartPolicy(
 
     /** How to correct a voter's loopback address; empty if the profile's member list does not show where peers connect. */
     public static String loopbackCorrection(Catalogue catalogue) {
-        return catalogue.runbook().stream()
-                .map(file -> file.get("restart-advice").get("loopback-address"))
-                .filter(node -> !node.isAbsent())
-                .map(ProfileNode::text)
-                .reduce("", (inherited, own) -> own);
+        return Declarations.of(catalogue).loopbackCorrection();
     }
 
     /** Throws the profile's usual error if a warning names a role that the profile does not have. */
@@ -256,9 +252,9 @@ public record RestartPolicy(
                         item.has("outage") && item.get("outage").flag()));
             }
             section.get("repair").items().forEach(item -> repairs.add(repair(item, catalogue)));
+            // An invalid text must fail when the profile loads, and not in a refusal.
+            String unused = section.get("loopback-address").optionalText();
         }
-        // An invalid text must fail when the profile loads, and not in a refusal.
-        String unused = loopbackCorrection(catalogue);
         return new RestartPolicy(
                 Set.copyOf(ignored),
                 List.copyOf(refusals),

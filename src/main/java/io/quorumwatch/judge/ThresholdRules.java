@@ -7,6 +7,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.RuleValue;
 import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.ThresholdRule.Comparison;
@@ -61,8 +62,7 @@ final class ThresholdRules implements Rules {
         this.countsEvents = values.stream().anyMatch(RuleValue.Count.class::isInstance);
         this.logged = rules.stream()
                 .map(each -> each.condition().key())
-                .filter(key -> plan.catalogue().runbook().stream()
-                        .anyMatch(file -> file.get("logs").entries().containsKey(key)))
+                .filter(Declarations.of(plan.catalogue()).loggedEvents()::contains)
                 .collect(Collectors.toSet());
     }
 

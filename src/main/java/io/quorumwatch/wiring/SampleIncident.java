@@ -8,7 +8,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.health.AgentIdentity;
@@ -85,10 +85,7 @@ final class SampleIncident {
 
     /** A user's rule or diagnosis expects its event loop and real data, and may have side effects. */
     static boolean runsOnlyOwnClasses(WatchPlan plan) {
-        Stream<String> diagnoses = plan.catalogue().runbook().stream()
-                .filter(file -> file.has("diagnoses"))
-                .flatMap(file -> file.get("diagnoses").items().stream())
-                .map(ProfileNode::text);
+        Stream<String> diagnoses = Declarations.of(plan.catalogue()).diagnoses().stream();
         return Stream.concat(plan.catalogue().javaRules().stream(), diagnoses)
                 .allMatch(name -> name.startsWith("io.quorumwatch.profile."));
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.catalogue.runbook;
 
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
 import java.net.URI;
@@ -15,12 +16,7 @@ public final class MemberUrl {
 
     /** Returns the URL without secrets; null if the member has none. The cluster's name and the paths of its profile are no secrets. */
     public static @Nullable String of(Catalogue profile, String cluster, @Nullable URI url) {
-        Stream<String> segments = profile.runbook().stream()
-                .flatMap(file ->
-                        Stream.concat(Stream.of(file.get("pages")), file.get("requests").entries().values().stream()))
-                .filter(request -> request.isMap())
-                .flatMap(request -> Stream.ofNullable(request.get("path").optionalText()))
-                .flatMap(path -> Stream.of(path.replaceFirst("\\?.*", "").split("/")));
+        Stream<String> segments = Declarations.of(profile).pathSegments().stream();
         return url == null
                 ? null
                 : Urls.redactExcept(

@@ -1,0 +1,84 @@
+package io.quorumwatch.catalogue;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Internal: the single values of a profile that {@link Catalogue.Traits} lacks, because that record is released and cannot grow. Add such a
+ * value here, so that no other code reads the YAML of {@link Catalogue#runbook()}. A whole section, such as {@code charts}, has its own parser.
+ *
+ * @param diagnoses the class names of the profile's diagnoses
+ * @param loggedEvents the keys under {@code logs}
+ * @param parameterDefaults the defaults that are single values, as they are written
+ * @param pathSegments the segments of every path that the profile requests
+ * @param loopbackCorrection see {@link RestartPolicy#loopbackCorrection}
+ */
+public record Declarations(
+        List<String> diagnoses,
+        Set<String> loggedEvents,
+        Map<String, String> parameterDefaults,
+        Set<String> pathSegments,
+        String loopbackCorrection,
+        LinkSource links) {
+
+    /** Parses them on first use, which must follow the profile's validation. */
+    public static Declarations of(Catalogue catalogue) {
+        return catalogue.parsed(Declarations.class, Declarations::parse);
+    }
+
+    private static Declarations parse(Catalogue catalogue) {
+        List<ProfileNode> files = catalogue.runbook();
+        return new Declarations(
+                sections(files, "diagnoses")
+                        .flatMap(list -> list.texts().stream())
+                        .toList(),
+                sections(files, "logs").flatMap(logs -> logs.keys().stream()).collect(Collectors.toUnmodifiableSet()),
+                readDefaults(files),
+                readPathSegments(files),
+                sections(files, "restart-advice")
+                        .flatMap(advice ->
+                                Stream.ofNullable(advice.get("loopback-address").optionalText()))
+                        .reduce("", (inherited, own) -> own),
+                readLinks(files, catalogue.topology()));
+    }
+
+    private static Map<String, String> readDefaults(List<ProfileNode> files) {
+        Map<String, String> defaults = new HashMap<>();
+        sections(files, "parameters")
+                .forEach(parameters -> parameters.entries().forEach((name, parameter) -> {
+                    ProfileNode value = parameter.get("default");
+                    if (!value.isAbsent() && !value.isList() && !value.isMap()) {
+                        defaults.put(name, value.textOrEmpty());
+                    }
+                }));
+        return Map.copyOf(defaults);
+    }
+
+    private static Set<String> readPathSegments(List<ProfileNode> files) {
+        return Stream.concat(
+                        sections(files, "pages"),
+                        sections(files, "requests").flatMap(requests -> requests.entries().values().stream()))
+                .filter(ProfileNode::isMap)
+                .flatMap(request -> Stream.ofNullable(request.get("path").optionalText()))
+                .flatMap(path -> Stream.of(path.replaceFirst("\\?.*", "").split("/")))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    private static LinkSource readLinks(List<ProfileNode> files, Topology topology) {
+        boolean namesPeers = files.stream().anyMatch(file -> file.has("links"));
+        boolean derivesCount = Stream.concat(sections(files, "signals"), sections(files, "group-signals"))
+                .flatMap(signals -> signals.get("bonds").items().stream())
+                .anyMatch(source ->
+                        source.isMap() && "derived".equals(source.get("how").optionalText()));
+        return topology == Topology.MESH && (namesPeers || !derivesCount) ? LinkSource.REPORTED : LinkSource.DERIVED;
+    }
+
+    /** That section of each file, base profile first. */
+    private static Stream<ProfileNode> sections(List<ProfileNode> files, String key) {
+        return files.stream().map(file -> file.get(key));
+    }
+}
