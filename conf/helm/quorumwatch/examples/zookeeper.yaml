@@ -4,10 +4,11 @@
 config:
   # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
   notify:
-    # One URL for each replica: POD.alertmanager-operated.
+    # One URL for each replica: POD.alertmanager-operated. kube-prometheus runs three, and its NetworkPolicy must admit the agent.
     alertmanagers:
       - {url: "http://alertmanager-main-0.alertmanager-operated:9093", absence-grace: 3m}
       - {url: "http://alertmanager-main-1.alertmanager-operated:9093", absence-grace: 3m}
+      - {url: "http://alertmanager-main-2.alertmanager-operated:9093", absence-grace: 3m}
   clusters:
     - name: coordination
       profile: zookeeper

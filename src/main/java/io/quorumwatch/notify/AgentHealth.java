@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Topic;
 import io.quorumwatch.internal.ErrorBarrier;
 import java.time.Instant;
 import java.util.Map;
@@ -13,6 +14,11 @@ public interface AgentHealth {
 
     /** Whether the latest scrape of every member began after this time, and failed. False if this agent does not scrape the cluster. */
     default boolean haveScrapesFailedSince(String cluster, Instant time) {
+        return false;
+    }
+
+    /** Whether this agent's own scrapes show the condition now. Stored state never does. */
+    default boolean confirms(String cluster, Topic condition) {
         return false;
     }
 

@@ -79,6 +79,11 @@ public final class AlertTable {
                 .log("resolution_dropped");
     }
 
+    /** Returns the keys of the alert's differences from its latest message that have lasted long enough to be news. */
+    public List<String> dueNews(Delivery delivery) {
+        return delivery.dueNews(nanos.getAsLong());
+    }
+
     /** Gives the alert a new revision if it has news that is due. */
     public void reviseIfDue(Delivery delivery) {
         reviseIfDue(delivery, UnaryOperator.identity());
@@ -86,7 +91,7 @@ public final class AlertTable {
 
     /** The same, with a change that the revision brings. */
     public void reviseIfDue(Delivery delivery, UnaryOperator<Alert> change) {
-        List<String> due = delivery.dueNews(nanos.getAsLong());
+        List<String> due = dueNews(delivery);
         if (!due.isEmpty()) {
             // Every agent saw the alert open at the same time, so they agree on its first message.
             Instant changedAt = delivery.isUnannounced()
@@ -109,6 +114,10 @@ public final class AlertTable {
         boolean reopened = before.resolved() && !next.resolved();
         if (next.resolved() || AlertRules.hasNewSymptom(before.content(), next.content())) {
             delivery.heldUntilNanos = 0;
+        }
+        if (next.resolved() && !before.resolved()) {
+            // The first agent has not had its turn for the resolution, however long an update has waited here.
+            delivery.standbySinceNanos = null;
         }
         // The revisions of a new alert start again, and must not be mistaken for those of the resolution that it
         // replaces. The receiver may not have that resolution, so the alert keeps its deduplication key.
@@ -183,6 +192,7 @@ public final class AlertTable {
             return;
         }
         delivery.opened = false;
+        delivery.expiresAt = null;
         replace(delivery, delivery.alert.revised(now));
     }
 }

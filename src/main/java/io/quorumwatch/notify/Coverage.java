@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether the pages of a failing receiver still reach a person through the receivers that work. Pure. */
+/** Decides whether the pages of a failing receiver, and the news of its failure, still reach a person through the receivers that work. Pure. */
 final class Coverage {
 
     /** One cluster's alerts for one audience, which is all that a {@code match} can select by. */
@@ -30,16 +30,24 @@ final class Coverage {
         this.shared = shared;
     }
 
-    /** Nothing covers PagerDuty or a webhook, because either may be the only receiver that wakes a person. */
+    /**
+     * Nothing covers PagerDuty or a webhook, because either may be the only receiver that wakes a person. The failure of a covered receiver
+     * is only a warning, so chat and mail also need a receiver that takes it.
+     */
     boolean covers(Receiver failing, List<Receiver> working) {
-        if (working.stream().anyMatch(other -> failing.sharesMailsWith(other) || failing.isReplicatedBy(other))) {
+        if (working.stream().anyMatch(failing::isReplicatedBy)) {
             return true;
         }
+        return failing.isChatOrMail()
+                && working.stream().anyMatch(Receiver::takesWarnings)
+                && (working.stream().anyMatch(failing::sharesMailsWith) || pagersReplace(failing, working));
+    }
+
+    private boolean pagersReplace(Receiver failing, List<Receiver> working) {
         List<Receiver> pagers = working.stream()
                 .filter(other -> other.isPager() && other.getsPageSeveritiesOf(failing))
                 .toList();
-        return failing.isChatOrMail()
-                && !pagers.isEmpty()
+        return !pagers.isEmpty()
                 && routes().stream()
                         .filter(route -> route.reaches(failing))
                         .allMatch(route -> pagers.stream().anyMatch(route::reaches));

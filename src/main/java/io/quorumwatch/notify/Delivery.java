@@ -30,6 +30,10 @@ public final class Delivery {
     /** Whether it was sent with a routing key that has since been replaced. Only its resolution is sent. */
     boolean retired;
 
+    /** When the receiver ends the alert unless it gets it again. Null if it has not accepted the alert, or lets none expire. */
+    @Nullable
+    Instant expiresAt;
+
     /** Whether it is new in this run, and this agent has neither tried to send it nor been kept from that by a failure. */
     boolean untried;
 
@@ -116,6 +120,7 @@ public final class Delivery {
         delivery.untried = stored.alert().revision() == 0 && !stored.opened();
         delivery.destination = stored.destination();
         delivery.retired = stored.retired();
+        delivery.expiresAt = stored.expiresAt();
         delivery.restored = true;
         delivery.acceptedSeverity =
                 stored.opened() && !delivery.isPending() ? stored.alert().severity() : null;
@@ -124,7 +129,7 @@ public final class Delivery {
 
     StoredAlert stored(Receiver receiver) {
         return new StoredAlert(
-                receiver.id(), receiver.source(), channel, alert, delivered, opened, destination, retired);
+                receiver.id(), receiver.source(), channel, alert, delivered, opened, destination, retired, expiresAt);
     }
 
     /** Returns a delivery for the resolution of its alert, which frees this one for an alert that the receiver does not know yet. */
@@ -291,6 +296,22 @@ public final class Delivery {
 
     public void sendAt(long nanos) {
         dueNanos = nanos;
+    }
+
+    public long heldUntilNanos() {
+        return heldUntilNanos;
+    }
+
+    public void holdUntil(long nanos) {
+        heldUntilNanos = nanos;
+    }
+
+    public @Nullable Instant expiresAt() {
+        return expiresAt;
+    }
+
+    public void expireAt(@Nullable Instant time) {
+        expiresAt = time;
     }
 
     public void sendHere() {

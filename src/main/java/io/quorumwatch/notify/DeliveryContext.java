@@ -92,7 +92,7 @@ public final class DeliveryContext {
         return gate;
     }
 
-    AgentHealth health() {
+    public AgentHealth health() {
         return health;
     }
 

@@ -121,6 +121,10 @@ final class DeliveryFile {
                     // Nor do those up to 0.8.0 write this one.
                     stored.putIfAbsent("episode_label", stored.booleanNode(false));
                 }
+                if (json instanceof ObjectNode line) {
+                    // Releases up to 0.10.0 do not write this field.
+                    line.putIfAbsent("expires_at", line.nullNode());
+                }
                 StoredAlert alert = MAPPER.treeToValue(json, StoredAlert.class);
                 found.put(alert.key(), alert);
             }

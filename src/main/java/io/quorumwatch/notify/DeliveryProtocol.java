@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,14 @@ public interface DeliveryProtocol {
     @Nullable
     Notification next();
 
+    /**
+     * Reads from the receiver what it needs to know before this request. Returns null if that is nothing. Otherwise the request is chosen
+     * again when the future has completed, whatever its outcome.
+     */
+    default @Nullable Future<?> lookUp(Notification notification, Destination destination) {
+        return null;
+    }
+
     /** Records that the receiver has accepted the request. */
     void delivered(Notification notification, Transport.Response response, Duration roundTrip);
 
@@ -51,6 +60,9 @@ public interface DeliveryProtocol {
 
     /** Called with the receiver's first destination and with each new one, before its alerts move there. */
     default void useDestination(Destination destination) {}
+
+    /** Called with each alert of an earlier run. No hold of it may last beyond {@code limitNanos}. */
+    default void restored(Delivery delivery, long limitNanos) {}
 
     /** Called when a probe has connected. */
     default void probed(Destination destination) {}

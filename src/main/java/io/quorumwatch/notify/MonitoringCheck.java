@@ -2,6 +2,9 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.Topic;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.ClusterSnapshot;
 import java.time.Duration;
@@ -38,6 +41,15 @@ public final class MonitoringCheck {
                             && latest.failure() != null
                             && latest.askedAt().isAfter(time);
                 });
+    }
+
+    /** Whether the scrapes of this run show the condition. A restored verdict is unknown until its rule has seen it again. */
+    public static boolean confirms(ClusterSnapshot cluster, Topic topic) {
+        if (topic.condition().equals(Outage.CONDITION)) {
+            return cluster.state().timeline().isDown() || haveScrapesFailedSince(cluster, Instant.MIN);
+        }
+        Verdict verdict = cluster.table().verdict(topic.condition(), topic.subject());
+        return verdict != null && verdict.firing() && !verdict.recovering();
     }
 
     private static boolean isScraped(ClusterSnapshot cluster, Instant limit) {

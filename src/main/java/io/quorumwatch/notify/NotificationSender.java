@@ -171,7 +171,20 @@ final class NotificationSender {
             }
             Destination destination = resolved.result();
             Notification current = use(destination) ? protocol.next() : next;
-            return current == null ? probe(destination) : send(current, destination);
+            return current == null ? probe(destination) : lookUpAndSend(current, destination);
+        });
+    }
+
+    /** The request is chosen again after a lookup, so a page that has come meanwhile waits for no second request. */
+    private Future<Void> lookUpAndSend(Notification notification, Destination destination) {
+        Future<?> lookup = protocol.lookUp(notification, destination);
+        if (lookup == null) {
+            return send(notification, destination);
+        }
+        return lookup.transform(done -> {
+            Notification current = stopped || !shared.gate().isCurrent() ? null : protocol.next();
+            busy = current != null;
+            return current == null ? Future.succeededFuture() : send(current, destination);
         });
     }
 

@@ -98,6 +98,10 @@ public record Receiver(String id, String key, boolean sharesUrl, String source, 
         return minSeverity().compareTo(Severity.PAGE) <= 0 || minSeverity() == other.minSeverity();
     }
 
+    boolean takesWarnings() {
+        return !minSeverity().pages();
+    }
+
     boolean isPager() {
         return kind() == Kind.PAGERDUTY || kind() == Kind.ALERTMANAGER;
     }

@@ -93,6 +93,33 @@ final class ReceiverClient implements Transport, AutoCloseable {
                 request -> request.setMethod(HttpMethod.HEAD).send().map(ReceiverClient::dated));
     }
 
+    @Override
+    public Future<String> get(Destination destination, String parameter, int maxBytes) {
+        return exchange(destination, request -> {
+            request.setURI(request.getURI() + (request.getURI().contains("?") ? "&" : "?") + parameter);
+            request.setMethod(HttpMethod.GET).headers().remove(HttpHeaders.CONTENT_TYPE);
+            return request.send().compose(response -> wholeBody(response, maxBytes));
+        });
+    }
+
+    private static Future<String> wholeBody(HttpClientResponse response, int maxBytes) {
+        Promise<String> result = Promise.promise();
+        response.exceptionHandler(result::tryFail);
+        if (response.statusCode() != 200) {
+            return Future.failedFuture("status " + response.statusCode());
+        }
+        Buffer body = Buffer.buffer();
+        response.handler(chunk -> {
+            if (body.length() + chunk.length() > maxBytes) {
+                result.tryFail("the response has more than " + maxBytes + " bytes");
+            } else {
+                body.appendBuffer(chunk);
+            }
+        });
+        response.endHandler(ended -> result.tryComplete(body.toString()));
+        return result.future();
+    }
+
     private static Response dated(HttpClientResponse response) {
         return new Response(HttpDate.parse(response.getHeader(HttpHeaders.DATE)));
     }

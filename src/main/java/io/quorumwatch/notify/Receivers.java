@@ -79,7 +79,7 @@ final class Receivers {
                 .toList();
         added.forEach(
                 each -> senders.put(each, new NotificationSender(each, transport, shared, timers, this::completed)));
-        assign(moved, added, 0);
+        assign(moved, added, (sender, delivery) -> {});
 
         HeartbeatConfig config = settings.heartbeat();
         if (config == null) {
@@ -96,17 +96,24 @@ final class Receivers {
     /** Continues with the alerts of an earlier run. Firing ones are not sent before {@code heldUntilNanos}. */
     void restore(Collection<StoredAlert> alerts, long heldUntilNanos) {
         alerts.forEach(each -> shared.store().remove(each.key()));
-        assign(alerts, senders.keySet(), heldUntilNanos);
+        assign(alerts, senders.keySet(), (sender, delivery) -> {
+            delivery.heldUntilNanos = heldUntilNanos;
+            sender.protocol().restored(delivery, shared.nanos() + Dispatcher.REEVALUATION.toNanos());
+        });
     }
 
-    private void assign(Collection<StoredAlert> alerts, Collection<Receiver> receivers, long heldUntilNanos) {
+    private void assign(
+            Collection<StoredAlert> alerts,
+            Collection<Receiver> receivers,
+            BiConsumer<NotificationSender, Delivery> prepare) {
         Set<StoredAlert> orphans = new LinkedHashSet<>(alerts);
         ReceiverNames.assign(alerts, receivers).forEach((receiver, own) -> {
             for (StoredAlert each : own) {
                 orphans.remove(each);
                 Delivery delivery = Delivery.of(each);
-                delivery.heldUntilNanos = heldUntilNanos;
-                AlertTable table = Objects.requireNonNull(senders.get(receiver)).table();
+                NotificationSender sender = Objects.requireNonNull(senders.get(receiver));
+                prepare.accept(sender, delivery);
+                AlertTable table = sender.table();
                 // An alert of this run is newer than one that was read late.
                 table.save(Objects.requireNonNullElse(table.get(each.alert().alias(), each.channel()), delivery));
             }

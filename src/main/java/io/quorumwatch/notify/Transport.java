@@ -50,6 +50,11 @@ public interface Transport {
         return Future.succeededFuture(Response.UNDATED);
     }
 
+    /** Reads the destination's URL with this further query parameter. Fails unless the status is 200 and the body is within the limit. */
+    default Future<String> get(Destination destination, String parameter, int maxBytes) {
+        return Future.failedFuture("GET is not supported");
+    }
+
     /** Connects without sending a request. */
     Future<Void> probe(Destination destination);
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.wiring;
 
+import io.quorumwatch.bus.Topic;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
@@ -33,6 +34,12 @@ record LocalHealth(
     public boolean haveScrapesFailedSince(String cluster, Instant time) {
         ClusterSnapshot snapshot = clusters.cluster(cluster);
         return snapshot != null && MonitoringCheck.haveScrapesFailedSince(snapshot, time);
+    }
+
+    @Override
+    public boolean confirms(String cluster, Topic condition) {
+        ClusterSnapshot snapshot = clusters.cluster(cluster);
+        return snapshot != null && MonitoringCheck.confirms(snapshot, condition);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ReceiverConfig;
@@ -200,6 +201,22 @@ class AgentAlertsTest {
         world.alertmanager.mode = Mode.DOWN;
         world.advance(70);
         assertThat(heartbeatsIn(300)).isZero();
+    }
+
+    @Test
+    void aRevokedChatBesideOnlyPagerDutyStopsTheHeartbeatAndPagesOnceAPageIsMissed() {
+        world.configure(world.slack.config(), world.pagerDuty.config());
+        world.slack.mode = Mode.REVOKED;
+        useHeartbeat();
+        world.fire("kv", Trouble.firing("certificate-expiring", Severity.WARNING));
+        world.advance(15);
+
+        assertThat(heartbeatsIn(300)).isZero();
+        assertThat(world.pagerDuty.news()).isEmpty();
+
+        world.fire("kv", OUTAGE);
+        world.advance(60);
+        assertThat(world.pagerDuty.news()).containsExactly("kv page", "agent page");
     }
 
     /** Configures no pager, which would cover the mails. */

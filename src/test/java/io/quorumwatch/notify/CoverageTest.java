@@ -21,21 +21,24 @@ class CoverageTest {
     @CsvSource(delimiter = '|', textBlock = """
         true  | alertmanagers: [BAD, GOOD]
         false | alertmanagers: [BAD], pagerduty: [KEY]
-        true  | slack: [BAD], pagerduty: [KEY]
+        false | slack: [BAD], pagerduty: [KEY]
+        false | email: {smtp: 'bad.test:25', from: a@h, to: [b@h]}, pagerduty: [KEY]
+        true  | slack: [BAD], pagerduty: [{routing-key: KEY, min-severity: warning}]
+        true  | slack: [BAD, GOOD], pagerduty: [KEY]
         true  | slack: [BAD], alertmanagers: [GOOD]
-        true  | webhooks: [{url: BAD, template: discord}], pagerduty: [KEY]
-        true  | email: {smtp: 'bad.test:25', from: a@h, to: [b@h]}, pagerduty: [KEY]
-        true  | slack: [{url: BAD, match: {cluster: kv}}], pagerduty: [{routing-key: KEY, match: {labels: {team: storage}}}]
-        true  | slack: [BAD], pagerduty: [{routing-key: KEY, match: {cluster: kv}}, {routing-key: KEY, match: {cluster: lab}}]
-        false | slack: [BAD], pagerduty: [{routing-key: KEY, match: {cluster: kv}}]
-        false | slack: [BAD], pagerduty: [{routing-key: KEY, match: {audience: security}}]
-        false | slack: [BAD], pagerduty: [{routing-key: KEY, min-severity: critical}]
+        true  | webhooks: [{url: BAD, template: discord}], pagerduty: [KEY], slack: [GOOD]
+        true  | email: {smtp: 'bad.test:25', from: a@h, to: [b@h]}, pagerduty: [KEY], webhooks: [GOOD]
+        true  | slack: [{url: BAD, match: {cluster: kv}}], pagerduty: [{routing-key: KEY, match: {labels: {team: storage}}}], webhooks: [GOOD]
+        true  | slack: [BAD], pagerduty: [{routing-key: KEY, match: {cluster: kv}}, {routing-key: KEY, match: {cluster: lab}}], webhooks: [GOOD]
+        false | slack: [BAD], pagerduty: [{routing-key: KEY, match: {cluster: kv}}], webhooks: [GOOD]
+        false | slack: [BAD], pagerduty: [{routing-key: KEY, match: {audience: security}}], webhooks: [GOOD]
+        false | slack: [BAD], pagerduty: [{routing-key: KEY, min-severity: critical}], webhooks: [GOOD]
         false | slack: [BAD, GOOD]
         false | slack: [BAD], webhooks: [GOOD]
         false | webhooks: [BAD], pagerduty: [KEY]
         false | pagerduty: [{url: BAD, routing-key: KEY}, KEY], alertmanagers: [GOOD]
         """)
-    void aReceiverIsCoveredOnlyIfItsPagesStillReachAPerson(boolean covered, String notify)
+    void aReceiverIsCoveredOnlyIfItsPagesAndTheWarningOfItsFailureReachAPerson(boolean covered, String notify)
             throws InvalidConfigException {
         String yaml = notify.replace("BAD", "'https://bad.test/'")
                 .replace("GOOD", "'https://good.test/'")

@@ -41,7 +41,8 @@ class DeliveryFileTest {
                         false,
                         false)
                 .next(Channel.ON_CALL, null);
-        return new StoredAlert(receiver.key(), receiver.source(), "on-call", alert, delivered, true, "0123", false);
+        return new StoredAlert(
+                receiver.key(), receiver.source(), "on-call", alert, delivered, true, "0123", false, Trouble.START);
     }
 
     private static void put(DeliveryFile file, StoredAlert alert) throws IOException {

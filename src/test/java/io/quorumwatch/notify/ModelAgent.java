@@ -55,6 +55,8 @@ final class ModelAgent implements LocalMonitor {
         notifier.servesLocally = this::serves;
         notifier.scrapesFailedSince = (cluster, time) ->
                 watches.containsKey(cluster) && watches.get(cluster).isUnseenAfter(time);
+        notifier.confirms = (cluster, condition) ->
+                watches.containsKey(cluster) && watches.get(cluster).shows(condition);
         kill();
         loseState();
     }
@@ -137,7 +139,8 @@ final class ModelAgent implements LocalMonitor {
         watches.forEach((cluster, watch) -> {
             Incident before = watch.incident();
             Sight sight = blind ? Sight.UNSEEN : world.isDown(cluster) ? Sight.DOWN : Sight.SERVING;
-            boolean changed = watch.evaluate(sight, world.showsLesserPage(cluster, this), notifier.wall());
+            boolean changed = watch.evaluate(
+                    sight, world.showsLesserPage(cluster, this), world.showsWarning(cluster), notifier.wall());
 
             if (fleet == null) {
                 if (!Objects.equals(before, watch.incident())) {

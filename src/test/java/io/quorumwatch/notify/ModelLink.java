@@ -63,7 +63,7 @@ final class ModelLink {
     }
 
     Future<Response> post(Destination destination, String json, boolean repeat) {
-        ModelReceiver receiver = receiver(destination);
+        ModelReceiver receiver = world.receiver(destination);
         if (destination.url().getHost().equals(DEAD_HOST)) {
             return Future.failedFuture(unreachable());
         }
@@ -99,7 +99,7 @@ final class ModelLink {
     }
 
     Future<Void> probe(Destination destination) {
-        ModelReceiver receiver = receiver(destination);
+        ModelReceiver receiver = world.receiver(destination);
         return exchange(
                 receiver,
                 () -> receiver.mode == ModelReceiver.Mode.DOWN
@@ -109,7 +109,14 @@ final class ModelLink {
     }
 
     Future<Response> head(Destination destination) {
-        return probe(destination).map(connected -> receiver(destination).response());
+        return probe(destination).map(connected -> world.receiver(destination).response());
+    }
+
+    Future<String> listAlerts(Destination destination) {
+        ModelReceiver receiver = world.receiver(destination);
+        return destination.url().getHost().equals(DEAD_HOST)
+                ? Future.failedFuture(unreachable())
+                : exchange(receiver, receiver::listAlerts);
     }
 
     private <T> Future<T> exchange(ModelReceiver receiver, Supplier<Future<T>> request) {
@@ -138,10 +145,6 @@ final class ModelLink {
             }
         });
         return promise.future();
-    }
-
-    private ModelReceiver receiver(Destination destination) {
-        return world.receiver(destination.receiver().kind());
     }
 
     private static DeliveryFailure unreachable() {

@@ -11,6 +11,7 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -61,6 +62,10 @@ final class ModelReceiver {
         }
     }
 
+    /** The subject of a mail, or the headline in a template. */
+    private static final Pattern HEADLINE =
+            Pattern.compile("(?:Resolved|(?:Firing|Updated|Reminder) \\((\\w+)\\))[]:] ([^ :]+)");
+
     final Kind kind;
     final List<Message> messages = new ArrayList<>();
 
@@ -75,6 +80,9 @@ final class ModelReceiver {
 
     boolean refusedResolutions;
 
+    /** Whether a proxy in front of it admits only POST. */
+    boolean refusesGet;
+
     /** By how much the {@code Date} of its responses is ahead, as behind a proxy with a wrong clock. */
     Duration dateOffset = Duration.ZERO;
 
@@ -84,18 +92,32 @@ final class ModelReceiver {
     Consumer<Message> observer = message -> {};
     int requests;
 
+    private final ReceiverConfig config;
     private final AgentClock clock;
     private final Map<String, Message> latest = new TreeMap<>();
 
     private int taken;
 
     ModelReceiver(Kind kind, AgentClock clock) {
-        this.kind = kind;
+        this(ReceiverConfig.of(kind, "http://" + kind.key() + ".test/", null), clock);
+    }
+
+    ModelReceiver(ReceiverConfig config, AgentClock clock) {
+        this.config = config;
         this.clock = clock;
+        kind = config.kind();
     }
 
     ReceiverConfig config() {
-        return ReceiverConfig.of(kind, "http://" + kind.key() + ".test/", null);
+        return config;
+    }
+
+    boolean isPager() {
+        return kind == Kind.PAGERDUTY || kind == Kind.ALERTMANAGER;
+    }
+
+    boolean takesWarnings() {
+        return !severity(config.minSeverity()).pages();
     }
 
     /** Returns the messages since the last call, as {@code CLUSTER SEVERITY} or {@code CLUSTER resolved}. */
@@ -124,6 +146,14 @@ final class ModelReceiver {
     /** Alertmanager keeps its alerts in memory. */
     void forget() {
         latest.clear();
+    }
+
+    /** Alertmanager lists the alerts that have not ended. */
+    Future<String> listAlerts() {
+        return refusesGet || (mode != Mode.WORKS && mode != Mode.TIMES_OUT)
+                ? Future.failedFuture("no list")
+                : Future.succeededFuture(
+                        new JsonArray(open().stream().map(Message::json).toList()).encode());
     }
 
     /** A person resolves the alert. */
@@ -201,6 +231,12 @@ final class ModelReceiver {
 
     private Message message(JsonObject json, String secret) {
         Instant now = clock.wall();
+        if (kind == Kind.EMAIL || config.template() != null) {
+            Matcher headline = HEADLINE.matcher(kind == Kind.EMAIL ? json.getString("subject") : json.encode());
+            assertThat(headline.find()).as(json.encode()).isTrue();
+            Severity severity = headline.group(1) == null ? null : severity(headline.group(1));
+            return new Message(now, headline.group(2), headline.group(2), severity, json);
+        }
         if (kind == Kind.WEBHOOK) {
             boolean resolved = json.getString("state").equals("resolved");
             return new Message(
@@ -242,5 +278,10 @@ final class ModelReceiver {
 
     private static Severity severity(String name) {
         return Severity.valueOf(name.toUpperCase(Locale.ROOT));
+    }
+
+    @Override
+    public String toString() {
+        return URI.create(config.url()).getHost();
     }
 }

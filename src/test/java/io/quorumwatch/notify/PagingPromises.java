@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.OnCallPerson.Page;
 import io.quorumwatch.notify.PagingWorld.Fault;
@@ -11,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the person on call is promised in a {@link PagingWorld}. Every exception follows from what happened in that world. */
@@ -29,7 +31,7 @@ final class PagingPromises {
     PagingPromises(PagingWorld world) {
         this.world = world;
         receivers = world.simulation;
-        for (ModelReceiver receiver : receivers.receivers) {
+        for (ModelReceiver receiver : world.receivers) {
             openPages.put(receiver, new HashSet<>());
             receiver.observer = receiver.observer.andThen(message -> checkOpening(receiver, message));
         }
@@ -48,25 +50,48 @@ final class PagingPromises {
         String cluster = message.cluster();
         if (cluster.equals(ClusterConfig.AGENT)) {
             check(
-                    hasPagerFailedSince(known),
+                    hasUncoveredFailureSince(known),
                     cluster,
-                    receiver.kind + " paged about the agent while both pagers worked");
+                    receiver + " paged about the agent while every failure was covered");
             return;
         }
         boolean present = faults(cluster).anyMatch(each -> each.until().isAfter(known));
-        boolean repeated = (receiver.equals(receivers.slack) || isOutage(message))
+        boolean repeated = (!receiver.isPager() || isOutage(message))
                 && faults(cluster)
                         .filter(each -> each.kind() != FaultKind.LESSER_PAGE)
                         .skip(1)
                         .anyMatch(each -> each.kind() == FaultKind.OUTAGE);
-        check(present || repeated, cluster, receiver.kind + " paged for a fault that had ended");
+        check(present || repeated, cluster, receiver + " paged for a fault that had ended");
     }
 
-    /** Nothing covers PagerDuty or the last Alertmanager, so only their failure is a page. */
-    private boolean hasPagerFailedSince(Instant time) {
-        return Stream.of(receivers.pagerDuty, receivers.alertmanager)
-                .anyMatch(pager -> world.dead.contains(pager)
-                        || receivers.agents.stream().anyMatch(agent -> agent.link.hasFailedSince(pager, time)));
+    /** Among the receivers of the recipes, only a working Alertmanager covers another: a replica, chat or mail. */
+    private boolean hasUncoveredFailureSince(Instant time) {
+        Map<Boolean, List<ModelReceiver>> failed = world.receivers.stream()
+                .collect(Collectors.partitioningBy(each -> world.dead.contains(each)
+                        || receivers.agents.stream().anyMatch(agent -> agent.link.hasFailedSince(each, time))));
+        boolean alertmanagerWorks = failed.get(false).stream().anyMatch(each -> each.kind == Kind.ALERTMANAGER);
+        return failed.get(true).stream().anyMatch(each -> each.kind == Kind.PAGERDUTY || !alertmanagerWorks);
+    }
+
+    /**
+     * A receiver's lasting failure stops the heartbeat, or reaches a receiver that takes warnings, or pages once a page is missed. Call it
+     * when the dead receiver has missed a message. Only an agent that has none of these means may stay silent.
+     */
+    void checkFailureReported(boolean pageMissed) {
+        boolean hasHeartbeat = receivers.settings().heartbeat() != null;
+        Instant silentSince = world.now().minus(PagingWorld.HEARTBEAT_INTERVAL.multipliedBy(3));
+        boolean stopped =
+                hasHeartbeat && receivers.agents.stream().anyMatch(each -> each.heartbeatAt.isBefore(silentSince));
+        List<ModelReceiver> listening = world.working().stream()
+                .filter(each -> pageMissed || each.takesWarnings())
+                .toList();
+        boolean notified = listening.stream()
+                .flatMap(each -> each.messages.stream())
+                .anyMatch(each -> each.cluster().equals(ClusterConfig.AGENT) && each.severity() != null);
+        check(
+                world.dead.isEmpty() || stopped || notified || (!hasHeartbeat && listening.isEmpty()),
+                ClusterConfig.AGENT,
+                "nobody learned that " + world.dead + " is dead");
     }
 
     /**
@@ -77,15 +102,15 @@ final class PagingPromises {
         // An older agent reuses keys and labels, so a receiver's memory of an earlier alert can cover the outage.
         boolean mayBeCovered = world.layout.releasedPeer() && faults(cluster).count() > 1;
         for (ModelReceiver receiver : world.working()) {
-            boolean chat = receiver.equals(receivers.slack);
+            boolean chat = !receiver.isPager();
             check(
                     pages(receiver, cluster).anyMatch(each -> chat || isOutage(each)),
                     cluster,
-                    "the outage is not open at " + receiver.kind);
-            if (!chat) {
+                    "the outage is not open at " + receiver);
+            if (wakesThePerson(receiver)) {
                 List<Page> wakeUps = wakeUps(receiver, cluster, since);
-                check(mayBeCovered || wakeUps.stream().anyMatch(Page::outage), cluster, receiver.kind + " woke nobody");
-                check(wakeUps.size() <= maxWakeUps, cluster, receiver.kind + " woke " + wakeUps.size() + " times");
+                check(mayBeCovered || wakeUps.stream().anyMatch(Page::outage), cluster, receiver + " woke nobody");
+                check(wakeUps.size() <= maxWakeUps, cluster, receiver + " woke " + wakeUps.size() + " times");
             }
         }
     }
@@ -94,7 +119,7 @@ final class PagingPromises {
     void checkLastingLesserPage(String cluster, Instant since) {
 
         for (ModelReceiver receiver : world.working()) {
-            check(pages(receiver, cluster).findAny().isPresent(), cluster, "the page is not open at " + receiver.kind);
+            check(pages(receiver, cluster).findAny().isPresent(), cluster, "the page is not open at " + receiver);
         }
 
         boolean wasOpen = receivers.pagerDuty.messages.stream()
@@ -104,31 +129,46 @@ final class PagingPromises {
                 .reduce((earlier, later) -> later)
                 .filter(each -> each.severity() != null)
                 .isPresent();
-        if (!world.dead.contains(receivers.pagerDuty) && !wasOpen) {
+        if (world.working().contains(receivers.pagerDuty) && !wasOpen) {
             check(!wakeUps(receivers.pagerDuty, cluster, since).isEmpty(), cluster, "the page woke nobody");
         }
     }
 
-    /** Chat has heard of the outage, at least through its resolution. */
+    /** The person is woken at most this often through the pager. */
+    void checkWakeUps(ModelReceiver pager, String cluster, Instant since, int max) {
+        int wakeUps = wakeUps(pager, cluster, since).size();
+        check(wakeUps <= max, cluster, pager + " woke " + wakeUps + " times after the repair");
+    }
+
+    /** Chat and mail have heard of the outage, at least through its resolution. */
     void checkReportedInChat(String cluster, Instant since) {
-        boolean reported = receivers.slack.messages.stream()
-                .anyMatch(each -> each.cluster().equals(cluster) && each.at().isAfter(since));
-        check(reported || world.dead.contains(receivers.slack), cluster, "chat never heard of the outage");
+        for (ModelReceiver receiver : world.working()) {
+            boolean reported = receiver.messages.stream()
+                    .anyMatch(
+                            each -> each.cluster().equals(cluster) && each.at().isAfter(since));
+            check(reported || receiver.isPager(), cluster, receiver + " never heard of the outage");
+        }
     }
 
     /** Only an alert from before the state was lost may stay open. */
     void checkResolved(String cluster) {
         Instant forgottenUntil = world.stateLostAt.plusSeconds(IN_FLIGHT_SECONDS);
-        for (ModelReceiver pager : List.of(receivers.pagerDuty, receivers.alertmanager)) {
+        for (ModelReceiver pager :
+                world.receivers.stream().filter(ModelReceiver::isPager).toList()) {
             check(
                     pages(pager, cluster).allMatch(each -> each.at().isBefore(forgottenUntil)),
                     cluster,
-                    "an alert stays open at " + pager.kind);
+                    "an alert stays open at " + pager);
         }
     }
 
     private Stream<Fault> faults(String cluster) {
         return world.faults.stream().filter(each -> each.cluster().equals(cluster));
+    }
+
+    /** A second replica of Alertmanager leaves notifying to the first. */
+    private boolean wakesThePerson(ModelReceiver receiver) {
+        return receiver.equals(receivers.pagerDuty) || receiver.equals(receivers.alertmanager);
     }
 
     private List<Page> wakeUps(ModelReceiver pager, String cluster, Instant since) {

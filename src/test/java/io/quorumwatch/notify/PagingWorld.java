@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.notify.ModelLink.Latency;
@@ -64,6 +65,8 @@ final class PagingWorld {
     /** A fault of one cluster, from its start until its end, which is {@link Instant#MAX} while it lasts. */
     record Fault(String cluster, FaultKind kind, Instant from, Instant until) {}
 
+    static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(15);
+
     final Random random;
     final Layout layout;
     final Simulation simulation;
@@ -71,6 +74,7 @@ final class PagingWorld {
     final int replicas;
     final List<String> clusters;
     final List<ModelAgent> agents;
+    final List<ModelReceiver> receivers;
     final OnCallPerson person;
     final List<Fault> faults = new ArrayList<>();
 
@@ -85,18 +89,23 @@ final class PagingWorld {
 
     private final Set<String> down = new HashSet<>();
     private final Set<String> lesser = new HashSet<>();
+    private final Set<String> warning = new HashSet<>();
     private final List<String> history = new ArrayList<>();
     private final Instant start;
     private List<ModelAgent> witnesses = List.of();
 
     PagingWorld(Random random, Layout layout) {
+        this(random, layout, Recipe.BOTH_PAGERS_AND_SLACK);
+    }
+
+    PagingWorld(Random random, Layout layout, Recipe recipe) {
         this.random = random;
         this.layout = layout;
         clusters = IntStream.range(0, layout.clusters()).mapToObj(i -> "c" + i).toList();
         simulation = new Simulation(layout.agents(), clusters.toArray(String[]::new));
-        simulation.configure(
-                simulation.pagerDuty.config(), simulation.alertmanager.config(), simulation.slack.config());
-        simulation.alertmanager.dateOffset = layout.dateOffset();
+        receivers = recipe.receiversIn(simulation);
+        simulation.configure(receivers.stream().map(ModelReceiver::config).toArray(ReceiverConfig[]::new));
+        receivers.forEach(each -> each.dateOffset = layout.dateOffset());
         start = now();
         network = layout.fleet() ? new InMemoryFleet() : null;
         replicas = 1 + random.nextInt(2);
@@ -107,7 +116,8 @@ final class PagingWorld {
                 .mapToObj(i -> newAgent(simulation.agents.get(i), i == released ? release : "0.10.0"))
                 .toList();
         agents.forEach(ModelAgent::start);
-        note(layout + ", " + replicas + " replicas" + (released < 0 ? "" : ", a" + released + " is " + release));
+        note(recipe + ", " + layout + ", " + replicas + " replicas"
+                + (released < 0 ? "" : ", a" + released + " is " + release));
     }
 
     /** The agents of a fleet keep their clocks within two seconds of each other. Of independent ones, any may be wrong. */
@@ -126,9 +136,18 @@ final class PagingWorld {
     }
 
     void breakReceiver(ModelReceiver receiver) {
-        note(receiver.kind + " is dead");
+        note(receiver + " is dead");
         dead.add(receiver);
         receiver.mode = receiver.equals(simulation.slack) ? ModelReceiver.Mode.REVOKED : ModelReceiver.Mode.DOWN;
+    }
+
+    /** Call after the receivers are complete. */
+    void useHeartbeat() {
+        note("the agents have a heartbeat");
+        simulation.configure(simulation
+                .settings()
+                .withHeartbeat(new HeartbeatConfig(
+                        "http://switch.test/", null, simulation.webhook.config().access(), HEARTBEAT_INTERVAL)));
     }
 
     void addDeadAlertmanager() {
@@ -141,8 +160,7 @@ final class PagingWorld {
 
     /** Resets the first {@code failing} of every {@code period} connections of each agent to these receivers. */
     void resetConnections(List<ModelReceiver> receivers, int failing, int period) {
-        note(failing + " of " + period + " connections fail to "
-                + receivers.stream().map(each -> each.kind).toList());
+        note(failing + " of " + period + " connections fail to " + receivers);
         unreliable.addAll(receivers);
         for (SimulatedAgent agent : simulation.agents) {
             Map<ModelReceiver, Integer> connections = new HashMap<>();
@@ -153,9 +171,7 @@ final class PagingWorld {
 
     /** The receivers that accept messages, at least on some connections. */
     List<ModelReceiver> working() {
-        return Stream.of(simulation.pagerDuty, simulation.alertmanager, simulation.slack)
-                .filter(each -> !dead.contains(each))
-                .toList();
+        return receivers.stream().filter(each -> !dead.contains(each)).toList();
     }
 
     boolean isDown(String cluster) {
@@ -164,6 +180,16 @@ final class PagingWorld {
 
     boolean showsLesserPage(String cluster, ModelAgent agent) {
         return lesser.contains(cluster) && witnesses.contains(agent);
+    }
+
+    boolean showsWarning(String cluster) {
+        return warning.contains(cluster);
+    }
+
+    /** Whether a request to Alertmanager can fail, or take long enough for another agent's to come between it and the next. */
+    boolean hasPoorLinksToAlertmanager() {
+        return layout.maxLatencyMillis() > 200
+                || unreliable.stream().anyMatch(each -> each.kind == ReceiverConfig.Kind.ALERTMANAGER);
     }
 
     /** Whether a fleet's lesser page depends on one agent, so that it opens or reopens when the cluster changes its owner. */
@@ -185,6 +211,12 @@ final class PagingWorld {
         failing.forEach(each -> faults.add(new Fault(each, FaultKind.LESSER_PAGE, now(), Instant.MAX)));
     }
 
+    /** Begins a fault that only warns, and that no grace delays. */
+    void beginWarning(List<String> failing) {
+        note("warning of " + failing);
+        warning.addAll(failing);
+    }
+
     /** Records that some agents will not see the clusters for a while, which pages like an outage. */
     void loseSight(int fromSeconds, int untilSeconds) {
         clusters.forEach(each -> faults.add(new Fault(
@@ -203,6 +235,7 @@ final class PagingWorld {
         agents.forEach(agent -> agent.blind = false);
         down.clear();
         lesser.clear();
+        warning.clear();
         faults.replaceAll(each -> new Fault(
                 each.cluster(), each.kind(), each.from(), each.until().equals(Instant.MAX) ? now() : each.until()));
     }
@@ -237,13 +270,13 @@ final class PagingWorld {
     /** What happened, and what the receivers got about this cluster. */
     String history(String cluster) {
         List<String> lines = new ArrayList<>(history);
-        for (ModelReceiver receiver : simulation.receivers) {
+        for (ModelReceiver receiver : receivers) {
             Map<String, Boolean> firing = new HashMap<>();
             for (ModelReceiver.Message each : receiver.messages) {
                 boolean repeats =
                         Objects.equals(firing.put(each.key(), each.severity() != null), each.severity() != null);
-                if (each.cluster().equals(cluster) && !(repeats && receiver.equals(simulation.alertmanager))) {
-                    lines.add(line(each.at(), "  " + receiver.kind + " " + each.key() + ": " + each));
+                if (each.cluster().equals(cluster) && !(repeats && receiver.kind == ReceiverConfig.Kind.ALERTMANAGER)) {
+                    lines.add(line(each.at(), "  " + receiver + " " + each.key() + ": " + each));
                 }
             }
         }

@@ -59,8 +59,7 @@ class PagingWorldTest {
     @MethodSource("seeds")
     void thePromisesHold(int seed) {
         random = new Random(new SplittableRandom(seed).nextLong());
-        begin(Layout.draw(random));
-        drawReceiverFault();
+        begin(seed);
         world.run(5 + random.nextInt(200));
         for (int episode = 0; episode < 2; episode++) {
             List<String> failing = random.nextBoolean() ? world.clusters : List.of(pick(world.clusters));
@@ -81,18 +80,38 @@ class PagingWorldTest {
         }
         world.run(2 * settlingSeconds());
         world.clusters.forEach(promises::checkResolved);
+        if (!world.dead.isEmpty()) {
+            lastingWarning();
+        }
+        if (world.layout.independent()) {
+            oneAgentMissesTheRepair();
+        }
     }
 
-    private void begin(Layout layout) {
-        world = new PagingWorld(random, layout);
+    /** The receivers have a generator of their own, so that a further recipe leaves each seed its history. */
+    private void begin(int seed) {
+        Random settings = new Random(new SplittableRandom(seed).split().nextLong());
+        Recipe recipe = Recipe.values()[settings.nextInt(Recipe.values().length)];
+        boolean regression = IntStream.of(FURTHER_SEEDS).anyMatch(each -> each == seed);
+        world = new PagingWorld(random, Layout.draw(random), regression ? Recipe.BOTH_PAGERS_AND_SLACK : recipe);
         promises = new PagingPromises(world);
+        drawReceiverFault();
+        if (settings.nextBoolean()) {
+            world.useHeartbeat();
+        }
     }
 
     /** Half of the worlds have one fault of their receivers for the whole run. */
     private void drawReceiverFault() {
         switch (random.nextInt(8)) {
             case 0 -> world.breakReceiver(pick(world.working()));
-            case 1 -> world.addDeadAlertmanager();
+            case 1 -> {
+                if (world.receivers.contains(world.simulation.alertmanager)) {
+                    world.addDeadAlertmanager();
+                } else {
+                    world.breakReceiver(pick(world.working()));
+                }
+            }
             case 2, 3 -> {
                 int failing = 1 + random.nextInt(2);
                 world.resetConnections(
@@ -123,6 +142,7 @@ class PagingWorldTest {
                 + (disturbance == Disturbance.NONE ? 0 : MAX_DISTURBANCE_SECONDS)
                 + (disturbance == Disturbance.TRIGGERS_DROPPED ? REPEAT_SECONDS : 0));
         failing.forEach(cluster -> promises.checkLastingOutage(cluster, since, maxWakeUps(disturbance, since)));
+        promises.checkFailureReported(true);
         if (random.nextBoolean()) {
             silencePages();
         }
@@ -155,6 +175,45 @@ class PagingWorldTest {
         silencePages();
     }
 
+    private void lastingWarning() {
+        world.beginWarning(List.of(pick(world.clusters)));
+        world.run(settlingSeconds() + MAX_DISTURBANCE_SECONDS);
+        promises.checkFailureReported(false);
+        world.repair();
+    }
+
+    /** One of the independent agents is away or blind when an outage ends. */
+    private void oneAgentMissesTheRepair() {
+        ModelAgent agent = pick(world.agents);
+        world.person.expireSilences();
+        lastingOutage(world.clusters, Disturbance.NONE);
+        Instant repairedAt = world.now();
+        world.repair();
+        boolean blind = random.nextBoolean();
+        if (blind) {
+            world.blind(List.of(agent));
+            world.run(400);
+            world.repair();
+        } else {
+            world.note(agent + " is away");
+            agent.kill();
+            // Shortly before its alerts expire, it relies on Alertmanager's list to know that they have ended.
+            world.run(20 + random.nextInt(world.hasPoorLinksToAlertmanager() ? 90 : 300));
+            world.note(agent + " returns");
+            agent.start();
+        }
+        world.run(2 * settlingSeconds());
+        for (String cluster : world.clusters) {
+            // The blind agent reopens the alert after each other agent's resolution.
+            int maxWakeUps = blind ? world.agents.size() - 1 : 0;
+            promises.checkWakeUps(world.simulation.pagerDuty, cluster, repairedAt, maxWakeUps);
+            if (!blind || !world.hasPoorLinksToAlertmanager()) {
+                promises.checkWakeUps(world.simulation.alertmanager, cluster, repairedAt, maxWakeUps);
+            }
+            promises.checkResolved(cluster);
+        }
+    }
+
     private void silencePages() {
         world.note("the person silences every page");
         world.person.silencePages();
@@ -162,7 +221,7 @@ class PagingWorldTest {
 
     private void dropTriggersFor(int seconds) {
         ModelReceiver pagerDuty = world.simulation.pagerDuty;
-        if (!world.dead.contains(pagerDuty)) {
+        if (world.working().contains(pagerDuty)) {
             pagerDuty.mode = ModelReceiver.Mode.DROPS_TRIGGERS;
             world.after(seconds, "PagerDuty stops dropping triggers", () -> pagerDuty.mode = ModelReceiver.Mode.WORKS);
         }

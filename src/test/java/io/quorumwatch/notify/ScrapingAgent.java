@@ -74,6 +74,8 @@ final class ScrapingAgent implements LocalMonitor {
         this.random = random;
         plan = world.plans().iterator().next();
         stoppedAt = now();
+        notifier.confirms = (cluster, condition) ->
+                evaluation != null && MonitoringCheck.confirms(evaluation.snapshot(), condition);
         notifier.kill();
         start();
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.Secret;
@@ -31,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One agent's notifier in a {@link Simulation}, with a disk that survives its restarts. */
@@ -47,6 +49,8 @@ final class SimulatedAgent
 
     Predicate<String> servesLocally = cluster -> true;
     BiPredicate<String, Instant> scrapesFailedSince = (cluster, time) -> false;
+    BiPredicate<String, Topic> confirms = this::isInOpenIncident;
+    Instant heartbeatAt = Instant.MIN;
     ErrorBarrier barrier = ErrorBarrier.NONE;
     DeliveryGate gate = this;
     IncidentActivity activity = new IncidentActivity();
@@ -178,10 +182,11 @@ final class SimulatedAgent
         synced = false;
         if (destination.receiver().key().equals(Heartbeat.NAME)) {
             world.heartbeats++;
+            heartbeatAt = world.time.wall();
             return world.heartbeatFails ? Future.failedFuture("status 404") : Future.succeededFuture(Response.UNDATED);
         }
         Email email = destination.receiver().config().email();
-        if (email != null) {
+        if (email != null && !world.hasReceiverAt(destination)) {
             DeliveryFailure failure = world.mailFailures.get(email.recipient());
             return later(failure == null ? Future.succeededFuture(Response.UNDATED) : Future.failedFuture(failure));
         }
@@ -190,7 +195,7 @@ final class SimulatedAgent
 
     @Override
     public Future<Void> probe(Destination destination) {
-        return destination.receiver().config().email() == null
+        return destination.receiver().config().email() == null || world.hasReceiverAt(destination)
                 ? link.probe(destination)
                 : later(Future.succeededFuture());
     }
@@ -198,6 +203,11 @@ final class SimulatedAgent
     @Override
     public Future<Response> head(Destination destination) {
         return link.head(destination);
+    }
+
+    @Override
+    public Future<String> get(Destination destination, String parameter, int maxBytes) {
+        return link.listAlerts(destination);
     }
 
     @Override
@@ -315,6 +325,17 @@ final class SimulatedAgent
     @Override
     public boolean haveScrapesFailedSince(String cluster, Instant time) {
         return scrapesFailedSince.test(cluster, time);
+    }
+
+    @Override
+    public boolean confirms(String cluster, Topic condition) {
+        return confirms.test(cluster, condition);
+    }
+
+    private boolean isInOpenIncident(String cluster, Topic condition) {
+        return Stream.ofNullable(world.open.get(cluster))
+                .flatMap(incident -> incident.conditions().stream())
+                .anyMatch(each -> each.topic().equals(condition) && each.firing() && !each.recovering());
     }
 
     @Override

@@ -14,9 +14,11 @@ import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
+import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.time.VirtualTime;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,6 +65,7 @@ final class Simulation {
     /** How mail to these recipients fails. All other mail is accepted. */
     final Map<String, DeliveryFailure> mailFailures = new HashMap<>();
 
+    private final Map<String, ModelReceiver> further = new HashMap<>();
     private final Map<String, WatchPlan> plans = new TreeMap<>();
     private NotifySettings settings = ReceiverConfig.settings(
             receivers.stream().map(ModelReceiver::config).toList(), null);
@@ -95,6 +98,23 @@ final class Simulation {
 
     ModelReceiver receiver(Kind kind) {
         return receivers.stream().filter(each -> each.kind == kind).findFirst().orElseThrow();
+    }
+
+    /** Adds a receiver beside the four that every simulation has. */
+    ModelReceiver addReceiver(ReceiverConfig config) {
+        ModelReceiver receiver = new ModelReceiver(config, time);
+        further.put(URI.create(config.url()).getHost(), receiver);
+        return receiver;
+    }
+
+    boolean hasReceiverAt(Destination destination) {
+        return further.containsKey(destination.url().getHost());
+    }
+
+    ModelReceiver receiver(Destination destination) {
+        return hasReceiverAt(destination)
+                ? further.get(destination.url().getHost())
+                : receiver(destination.receiver().kind());
     }
 
     NotifySettings settings() {

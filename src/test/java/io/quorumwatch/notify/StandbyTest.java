@@ -29,4 +29,24 @@ class StandbyTest {
 
         assertThat(world.webhook.news()).containsExactly("kv critical", "kv critical");
     }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 10, 12, 14, 18})
+    void aResolutionDoesNotInheritTheWaitOfAnEarlierUpdate(int secondsAfterJoin) {
+        world.fire("kv", OUTAGE);
+        world.settle();
+        SimulatedAgent standby = world.agents.get(1);
+        standby.kill();
+        world.diagnose("kv", Trouble.cause("disk-stalled", "check the disk"), OUTAGE);
+        world.settle();
+        // For the first agent this cause only returns, so it waits two minutes and confirms no change meanwhile.
+        world.fire("kv", OUTAGE);
+        world.start(standby);
+        world.advance(2 + secondsAfterJoin);
+
+        world.recover("kv");
+        world.advance(60);
+
+        assertThat(world.webhook.news()).containsOnlyOnce("kv resolved");
+    }
 }

@@ -67,8 +67,8 @@ public final class MockReceiver {
     }
 
     private void respond(HttpServerRequest request, Buffer body) {
-        if (request.method().equals(HttpMethod.HEAD)) {
-            // The agent only reads the clock with it, and Alertmanager refuses it too.
+        if (request.method().equals(HttpMethod.HEAD) || isListOfAlerts(request)) {
+            // The agent reads Alertmanager's clock and its alerts with these, and does without either.
             var unused = request.response().setStatusCode(405).end();
             return;
         }
@@ -76,6 +76,10 @@ public final class MockReceiver {
         requests.add(new Request(request.uri(), request.headers(), body.toString(), clock.wall(), response.status));
         request.response().headers().addAll(response.headers);
         var unused = request.response().setStatusCode(response.status).end(response.body);
+    }
+
+    private static boolean isListOfAlerts(HttpServerRequest request) {
+        return request.method().equals(HttpMethod.GET) && request.path().endsWith("/api/v2/alerts");
     }
 
     private Response evaluate(String path, Buffer body) {

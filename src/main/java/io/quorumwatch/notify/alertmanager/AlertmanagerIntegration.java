@@ -43,10 +43,7 @@ public final class AlertmanagerIntegration implements Integration {
     public String render(Alert alert, ClusterContext context, Instant now, Duration clockOffset) {
         Incident content = alert.content();
         Duration toEarlier = clockOffset.isNegative() ? clockOffset : Duration.ZERO;
-        Duration toLater = clockOffset.minus(toEarlier);
-        Instant endsAt = alert.resolved()
-                ? content.at().plus(toEarlier).minus(END_MARGIN)
-                : now.plus(toLater).plus(EXPIRY);
+        Instant endsAt = alert.resolved() ? content.at().plus(toEarlier).minus(END_MARGIN) : expiry(now, clockOffset);
         Map<String, String> annotations = AlertText.annotations(alert, context);
         if (AlertSuccession.reportsRecovery(alert) && content.resolution() != Resolution.REMOVED) {
             addRecovery(annotations, content);
@@ -67,6 +64,12 @@ public final class AlertmanagerIntegration implements Integration {
             json.put("generatorURL", link);
         }
         return JsonText.of(json);
+    }
+
+    /** Returns the end of a firing alert that is sent at this time. */
+    static Instant expiry(Instant sentAt, Duration clockOffset) {
+        return sentAt.plus(clockOffset.isNegative() ? Duration.ZERO : clockOffset)
+                .plus(EXPIRY);
     }
 
     /**

@@ -3,6 +3,7 @@ package io.quorumwatch.notify.alertmanager;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertRules;
 import io.quorumwatch.notify.AlertTable;
+import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryContext;
@@ -15,6 +16,7 @@ import io.quorumwatch.notify.OlderAgents;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +48,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     private final DeliveryContext shared;
     private final Transport transport;
     private final LabelSets labelSets;
+    private final RestoredAlerts restored;
     private final ReceiverClock receiverClock;
     private boolean clockRead;
     private long nextClockCorrectionNanos;
@@ -56,6 +60,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         table = outbox.table();
         shared = outbox.shared();
         labelSets = new LabelSets(table, outbox.receipts());
+        restored = new RestoredAlerts(table, shared);
         receiverClock = new ReceiverClock(shared.clock());
     }
 
@@ -127,6 +132,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     public @Nullable Notification next() {
         Instant now = shared.clock().wall();
         table.all().forEach(this::reviseIfDue);
+        restored.release();
         outbox.updateHolds(this::hasMessage);
         List<Delivery> due = outbox.due(this::hasMessage).stream()
                 .filter(each -> each.hold() == Hold.NONE && !succession(each).waits(each, now, shared.nanos()))
@@ -183,13 +189,56 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     }
 
     @Override
+    public void restored(Delivery delivery, long limitNanos) {
+        restored.add(delivery, limitNanos);
+    }
+
+    /**
+     * Independent agents share their labels, so what one repeats can overwrite what the other has sent since. A new page waits for no lookup.
+     * Without the list, everything is sent: a needless page is better than a lost page or resolution.
+     */
+    @Override
+    public @Nullable Future<?> lookUp(Notification notification, Destination destination) {
+        Set<Delivery> batch = notification.alerts().keySet();
+        boolean mayOverwrite = batch.stream().anyMatch(each -> isAcceptedEnd(each) || restored.isUnconfirmed(each));
+        if (!mayOverwrite || batch.stream().anyMatch(AlertmanagerProtocol::isNewPage)) {
+            return null;
+        }
+        return ActiveAlerts.read(transport, destination).onSuccess(active -> {
+            restored.update(active);
+            table.all().stream()
+                    .filter(each -> isAcceptedEnd(each) && wasReopened(each.alert(), active))
+                    .forEach(table::remove);
+        });
+    }
+
+    private static boolean isAcceptedEnd(Delivery delivery) {
+        return delivery.alert().resolved() && !delivery.isPending();
+    }
+
+    private static boolean isNewPage(Delivery delivery) {
+        Alert alert = delivery.alert();
+        return !alert.resolved() && alert.severity().pages() && delivery.expiresAt() == null;
+    }
+
+    /**
+     * Whether another agent has sent the alert since it ended here. That agent will end it, and repeating the end would close and reopen it
+     * every minute. A late request of this agent has an earlier expiry.
+     */
+    private boolean wasReopened(Alert ended, ActiveAlerts active) {
+        Instant expiry = active.expiryOf(ended);
+        return expiry != null
+                && expiry.isAfter(AlertmanagerIntegration.expiry(ended.content().at(), receiverClock.offset()));
+    }
+
+    @Override
     public void delivered(Notification notification, Transport.Response response, Duration roundTrip) {
         outbox.succeeded();
         boolean misdated = observeClock(response, roundTrip);
         notification.alerts().forEach((delivery, sent) -> {
             // A resolution with the wrong time may not have ended its alert.
             if (table.contains(delivery) && !(misdated && sent.resolved())) {
-                complete(delivery, sent);
+                complete(delivery, sent, shared.clock().wall().minus(roundTrip));
             }
         });
         if (misdated) {
@@ -197,9 +246,13 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         }
     }
 
-    private void complete(Delivery delivery, Alert sent) {
+    private void complete(Delivery delivery, Alert sent, Instant sentAt) {
         boolean first = !delivery.hasAccepted(sent);
         delivery.accepted(sent, true, shared.nanos());
+        restored.sent(delivery);
+        if (!sent.resolved() && AlertText.labels(sent).equals(AlertText.labels(delivery.alert()))) {
+            delivery.expireAt(sentAt.plus(AlertmanagerIntegration.EXPIRY));
+        }
         if (first && !isReplaced(sent)) {
             labelSets.addReceipt(sent);
             // An alert that gives way to another one is no resolution of the incident.
@@ -214,7 +267,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
                 && !delivery.isPending()
                 && (outbox.isOlder(sent, REPEAT_RESOLVED_FOR) || mayFireElsewhere(sent))) {
             table.remove(delivery);
-        } else if (first) {
+        } else if (first || !sent.resolved()) {
             table.save(delivery);
         }
     }

@@ -29,6 +29,7 @@ record LabelSets(AlertTable table, Receipts receipts) {
     void replace(Delivery delivery, Alert next) {
         if (!labelSet(delivery.alert()).equals(labelSet(next))) {
             end(delivery, next.content().at(), null);
+            delivery.expireAt(null);
         }
         Delivery ended = table.get(next.alias(), labelSet(next));
         if (ended != null) {

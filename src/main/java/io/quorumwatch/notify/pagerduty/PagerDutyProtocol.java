@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** PagerDuty keeps an alert open under its key until that is resolved. It gets a trigger, its {@link Repeats} and a resolution. */
+/** PagerDuty keeps an alert open under its key until that is resolved. It gets a trigger, its {@link Updates} and {@link Repeats}, and a resolution. */
 final class PagerDutyProtocol extends SequentialProtocol {
 
     /** Begins the slot of a resolution that PagerDuty has not accepted when the next outage alert opens. */
@@ -29,12 +29,14 @@ final class PagerDutyProtocol extends SequentialProtocol {
 
     private final CrossedRequests crossed = new CrossedRequests();
     private final KeyReceipts keyReceipts;
+    private final Updates updates;
     private final Repeats repeats;
     private @Nullable Destination destination;
 
     PagerDutyProtocol(Outbox outbox, Transport transport) {
         super(outbox);
         keyReceipts = new KeyReceipts(receipts);
+        updates = new Updates(table);
         repeats = new Repeats(outbox, transport, crossed);
     }
 
@@ -98,7 +100,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
     @Override
     public void apply(Delivery delivery, Alert next) {
         table.set(delivery, next);
-        table.reviseIfDue(delivery);
+        updates.reviseIfDue(delivery);
         for (Delivery each : table.of(next.alias())) {
             if (each.isRetired() && each.alert().channel().equals(next.channel())) {
                 table.set(each, next.withOutageStart(each.alert().outageStart()));
@@ -122,7 +124,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
                 table.replace(each, each.alert().revised(each.alert().firedAt()));
             }
         }
-        table.all().forEach(table::reviseIfDue);
+        updates.reviseAll();
     }
 
     /** A resolution that overtook a repeat would leave its key open. That wait ends with the request's timeout. */

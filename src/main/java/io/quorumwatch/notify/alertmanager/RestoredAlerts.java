@@ -1,0 +1,105 @@
+package io.quorumwatch.notify.alertmanager;
+
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.notify.Alert;
+import io.quorumwatch.notify.AlertTable;
+import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.DeliveryContext;
+import io.quorumwatch.notify.Outages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Holds the alerts that Alertmanager accepted before a restart, until a scrape confirms their fault. An independent agent may have ended
+ * them meanwhile, and sending them again would page for a fault that is over. An alert that still fires is sent before it expires.
+ */
+final class RestoredAlerts {
+
+    /** Enough for a lookup that takes the whole timeout, and for the request after it. */
+    private static final Duration BEFORE_EXPIRY = Duration.ofSeconds(13);
+
+    /**
+     * The times of one hold.
+     *
+     * @param otherNanos the end of a hold that the alert has for another reason
+     * @param limitNanos the end of this one, unless the alert would expire first
+     */
+    private record Hold(long otherNanos, long limitNanos) {}
+
+    private final Map<Delivery, Hold> holds = new HashMap<>();
+    private final AlertTable table;
+    private final DeliveryContext shared;
+
+    RestoredAlerts(AlertTable table, DeliveryContext shared) {
+        this.table = table;
+        this.shared = shared;
+    }
+
+    /** No scrape can confirm the agent's own alert, and no other agent has it. */
+    void add(Delivery delivery, long limitNanos) {
+        Instant expiry = delivery.expiresAt();
+        if (expiry == null || delivery.alert().cluster().equals(ClusterConfig.AGENT)) {
+            return;
+        }
+        holds.put(delivery, new Hold(delivery.heldUntilNanos(), limitNanos));
+        delivery.holdUntil(
+                Math.min(limitNanos, shared.nanos() + longestHold(expiry).toNanos()));
+    }
+
+    private Duration longestHold(Instant expiry) {
+        Duration left = Duration.between(shared.clock().wall(), expiry);
+        if (left.isNegative()) {
+            return AlertmanagerIntegration.EXPIRY;
+        }
+        // After a step back of the clock, the alert may expire at any time.
+        return left.compareTo(AlertmanagerIntegration.EXPIRY) > 0 ? Duration.ZERO : left.minus(BEFORE_EXPIRY);
+    }
+
+    void sent(Delivery delivery) {
+        holds.remove(delivery);
+    }
+
+    /** Ends the holds that are over. An alert that has got other labels or another destination is new to Alertmanager. */
+    void release() {
+        holds.entrySet().removeIf(each -> {
+            Delivery delivery = each.getKey();
+            Hold hold = each.getValue();
+            if (delivery.expiresAt() == null) {
+                delivery.holdUntil(Math.min(delivery.heldUntilNanos(), hold.otherNanos()));
+                return true;
+            }
+            if (isConfirmed(delivery.alert())) {
+                delivery.holdUntil(0);
+                return true;
+            }
+            return !table.contains(delivery) || shared.nanos() >= hold.limitNanos();
+        });
+    }
+
+    private boolean isConfirmed(Alert alert) {
+        return alert.content().conditions().stream()
+                .filter(each -> alert.outage()
+                        ? Outages.isOutage(each)
+                        : each.severity().pages() == alert.severity().pages())
+                .map(IncidentCondition::topic)
+                .anyMatch(topic -> shared.health().confirms(alert.cluster(), topic));
+    }
+
+    /** Whether no scrape has confirmed it, so that only its expiry can make it due. */
+    boolean isUnconfirmed(Delivery delivery) {
+        return holds.containsKey(delivery);
+    }
+
+    /** An alert that has already ended at Alertmanager cannot expire, so it waits for the whole limit. */
+    void update(ActiveAlerts active) {
+        release();
+        holds.forEach((delivery, hold) -> {
+            if (active.expiryOf(delivery.alert()) == null) {
+                delivery.holdUntil(hold.limitNanos());
+            }
+        });
+    }
+}

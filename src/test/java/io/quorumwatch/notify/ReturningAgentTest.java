@@ -1,0 +1,132 @@
+package io.quorumwatch.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.notify.ModelLink.Latency;
+import io.quorumwatch.notify.ModelReceiver.Mode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What one agent sends to Alertmanager again, although another agent may have changed it there. */
+class ReturningAgentTest {
+
+    private final Simulation world = new Simulation(1, "kv");
+    private final ModelReceiver alertmanager = world.alertmanager;
+
+    private void page() {
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(5);
+        alertmanager.skipNews();
+    }
+
+    private void returnWithoutAScrapeAfter(int seconds) {
+        world.kill(world.agent());
+        world.advance(seconds);
+        world.agent().confirms = (cluster, condition) -> false;
+        world.start(world.agent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 300})
+    void anAcceptedAlertWaitsUntilAScrapeConfirmsIt(int awaySeconds) {
+        page();
+        returnWithoutAScrapeAfter(awaySeconds);
+        world.advance(20);
+        assertThat(alertmanager.news()).isEmpty();
+
+        world.agent().confirms = (cluster, condition) -> true;
+        world.advance(2);
+        assertThat(alertmanager.news()).containsExactly("kv page");
+    }
+
+    @Test
+    void itWaitsAtMost45Seconds() {
+        page();
+        returnWithoutAScrapeAfter(10);
+        world.advance(44);
+        assertThat(alertmanager.news()).isEmpty();
+
+        world.advance(2);
+        assertThat(alertmanager.news()).containsExactly("kv page");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 195, false", "0, 230, false", "0, 215, true", "200, 10, false"})
+    void itNeverExpiresInTheHold(int unavailableSeconds, int awaySeconds, boolean refusesGet) {
+        page();
+        alertmanager.mode = Mode.UNAVAILABLE;
+        world.advance(unavailableSeconds);
+        alertmanager.mode = Mode.WORKS;
+        alertmanager.refusesGet = refusesGet;
+
+        returnWithoutAScrapeAfter(awaySeconds);
+
+        for (int second = 0; second < 60; second++) {
+            world.advance(1);
+            assertThat(alertmanager.open()).anyMatch(each -> each.cluster().equals("kv"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUndeliveredPageDoesNotWait(boolean followsWarning) {
+        if (followsWarning) {
+            world.fire("kv", Trouble.WARNING);
+            world.settle();
+        }
+        alertmanager.mode = Mode.DOWN;
+        page();
+        alertmanager.mode = Mode.WORKS;
+
+        returnWithoutAScrapeAfter(10);
+        world.advance(1);
+
+        assertThat(alertmanager.news()).contains("kv page");
+    }
+
+    @Test
+    void aPageThatReplacesAHeldWarningDoesNotWait() {
+        world.fire("kv", Trouble.WARNING);
+        world.settle();
+        returnWithoutAScrapeAfter(10);
+        world.advance(2);
+
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(1);
+
+        assertThat(alertmanager.news()).contains("kv page");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEndIsRepeatedToAnAlertmanagerThatHasRestarted(boolean refusesGet) {
+        page();
+        world.recover("kv");
+        world.advance(20);
+        alertmanager.refusesGet = refusesGet;
+
+        for (int minute = 0; minute < 4; minute++) {
+            alertmanager.forget();
+            alertmanager.skipNews();
+            world.advance(61);
+            assertThat(alertmanager.news()).containsExactly("kv resolved");
+        }
+    }
+
+    @Test
+    void anEndIsRepeatedIfTheAgentsOwnLateRequestHasReopenedTheAlert() {
+        world.agent().link.latency = () -> new Latency(25_000, 25_000);
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(1);
+        world.agent().link.latency = () -> new Latency(0, ModelLink.USUAL_MILLIS);
+        world.recover("kv");
+        world.advance(30);
+        assertThat(alertmanager.news()).endsWith("kv resolved", "kv page");
+
+        world.advance(60);
+
+        assertThat(alertmanager.open()).isEmpty();
+    }
+}
