@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -348,12 +349,35 @@ class ArchitectureTest {
                 .check(CLASSES);
         noClasses()
                 .that()
-                .haveNameMatching(
-                        ".*\\.notify\\.(Outbox|AlertTable|Reconciler|Receipts|LateAlerts|UndeliveredPages|NotificationSender|SequentialProtocol|Delivery(File|Log|Store)?)")
+                .resideInAPackage("io.quorumwatch.notify")
+                .and()
+                .haveNameNotMatching(".*\\.ReceiverFactory(\\$.*)?")
                 .should()
-                .dependOnClassesThat(
-                        resideInAPackage("io.quorumwatch.notify.*").or(belongToAnyOf(ReceiverConfig.Kind.class)))
+                .dependOnClassesThat()
+                .resideInAPackage("io.quorumwatch.notify.*")
                 .because("a fix for one kind of receiver must stay in its own package")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage("io.quorumwatch.notify..")
+                .and()
+                .haveNameNotMatching(
+                        ".*\\.(Receivers|ReceiverNames|ReceiverFactory|Heartbeat|TestNotification)(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.notify\\.Receiver(Factory|Names)")
+                .because("what the protocols use must not lead back to the classes that build them")
+                .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage("io.quorumwatch.notify")
+                .and()
+                .haveNameNotMatching(".*\\.(ReceiverFactory|Notifier|SlackPreview)(\\$.*)?")
+                .should()
+                .accessFieldWhere(JavaFieldAccess.Predicates.target(owner(belongToAnyOf(ReceiverConfig.Kind.class))))
+                .orShould()
+                .callMethod(ReceiverConfig.Kind.class, "ordinal")
+                .because("what differs between kinds of receiver is a method of their Integration")
                 .check(CLASSES);
     }
 

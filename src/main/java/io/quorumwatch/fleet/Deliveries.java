@@ -107,7 +107,7 @@ public final class Deliveries {
         Instant earlierUntil = Stream.of(OutageIdentity.values())
                 .map(each -> lastDelivery(keyOf(each)))
                 .reduce(createdAt, Instants::later);
-        shareIdentity(outage, besideLegacyAgents ? OutageIdentity.LEGACY : OutageIdentity.choose(outage, earlierUntil));
+        shareIdentity(outage, OutageIdentity.choose(outage, earlierUntil, besideLegacyAgents));
     }
 
     private static String keyOf(OutageIdentity identity) {

@@ -34,8 +34,12 @@ public enum OutageIdentity {
      * Returns the coarsest identity that no earlier alert can have.
      *
      * @param earlierUntil when the previous alert began, or when the agent started if that is later: it may have lost its record of one
+     * @param besideLegacyAgents whether a connected agent knows only {@link #LEGACY}, so that any other identity would page twice
      */
-    public static OutageIdentity choose(Outage outage, Instant earlierUntil) {
+    public static OutageIdentity choose(Outage outage, Instant earlierUntil, boolean besideLegacyAgents) {
+        if (besideLegacyAgents) {
+            return LEGACY;
+        }
         Instant taken = earlierUntil.plusSeconds(1);
         return Stream.of(MINUTE, TEN_SECONDS)
                 .filter(each -> Objects.requireNonNull(each.timeOf(outage)).isAfter(taken))

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,122 +86,44 @@ public record Alert(
 
     /** Returns this alert with a new revision, so that it is sent again. */
     public Alert revised(Instant at) {
-        return new Alert(
-                alias,
-                audience,
-                outage,
-                outageStart,
-                faultStart,
-                episodeLabel,
-                content,
-                labels,
-                shared,
-                news.sent(),
-                revision + 1,
-                resolved() ? firedAt : at,
-                extended);
+        return copy(next -> {
+            next.news = news.sent();
+            next.revision = revision + 1;
+            next.firedAt = resolved() ? firedAt : at;
+        });
     }
 
     public Alert withOutageStart(@Nullable Instant start) {
-        return new Alert(
-                alias,
-                audience,
-                outage,
-                start,
-                faultStart,
-                episodeLabel,
-                content,
-                labels,
-                shared,
-                news,
-                revision,
-                firedAt,
-                extended);
+        return copy(next -> next.outageStart = start);
     }
 
     public Alert withFaultStart(@Nullable Instant start) {
-        return new Alert(
-                alias,
-                audience,
-                outage,
-                outageStart,
-                start,
-                episodeLabel,
-                content,
-                labels,
-                shared,
-                news,
-                revision,
-                firedAt,
-                extended);
+        return copy(next -> next.faultStart = start);
     }
 
-    public Alert withEpisodeLabel(boolean next) {
-        return new Alert(
-                alias,
-                audience,
-                outage,
-                outageStart,
-                faultStart,
-                next,
-                content,
-                labels,
-                shared,
-                news,
-                revision,
-                firedAt,
-                extended);
+    public Alert withEpisodeLabel(boolean labelled) {
+        return copy(next -> next.episodeLabel = labelled);
     }
 
-    Alert withShared(AlertLabels next) {
-        return new Alert(
-                alias,
-                audience,
-                outage,
-                outageStart,
-                faultStart,
-                episodeLabel,
-                content,
-                labels,
-                next,
-                news,
-                revision,
-                firedAt,
-                extended);
+    Alert withShared(AlertLabels agentLabels) {
+        return copy(next -> next.shared = agentLabels);
     }
 
-    public Alert withNews(News next) {
-        return new Alert(
-                alias,
-                audience,
-                outage,
-                outageStart,
-                faultStart,
-                episodeLabel,
-                content,
-                labels,
-                shared,
-                next,
-                revision,
-                firedAt,
-                extended);
+    public Alert withNews(News statements) {
+        return copy(next -> next.news = statements);
     }
 
-    Alert withRevision(long next) {
-        return new Alert(
-                alias,
-                audience,
-                outage,
-                outageStart,
-                faultStart,
-                episodeLabel,
-                content,
-                labels,
-                shared,
-                news,
-                next,
-                firedAt,
-                extended);
+    Alert withRevision(long number) {
+        return copy(next -> next.revision = number);
+    }
+
+    /** Returns this alert as it reports a later state of its incident, in the same revision. */
+    Alert reporting(Incident latest, Map<String, String> clusterLabels, boolean isExtended) {
+        return copy(next -> {
+            next.content = latest;
+            next.labels = clusterLabels;
+            next.extended = isExtended;
+        });
     }
 
     /** Returns this alert resolved; {@code resolution} is null if the incident itself stays open. */
@@ -209,19 +132,47 @@ public record Alert(
     }
 
     public Alert resolve(Incident resolved) {
+        return copy(next -> {
+            next.content = resolved;
+            next.news = News.NONE;
+            next.revision = revision + 1;
+        });
+    }
+
+    private Alert copy(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
         return new Alert(
                 alias,
                 audience,
                 outage,
-                outageStart,
-                faultStart,
-                episodeLabel,
-                resolved,
-                labels,
-                shared,
-                News.NONE,
-                revision + 1,
-                firedAt,
-                extended);
+                copy.outageStart,
+                copy.faultStart,
+                copy.episodeLabel,
+                copy.content,
+                copy.labels,
+                copy.shared,
+                copy.news,
+                copy.revision,
+                copy.firedAt,
+                copy.extended);
+    }
+
+    /** The components that can change. */
+    private final class Copy {
+        @Nullable
+        Instant outageStart = Alert.this.outageStart;
+
+        @Nullable
+        Instant faultStart = Alert.this.faultStart;
+
+        boolean episodeLabel = Alert.this.episodeLabel;
+        Incident content = Alert.this.content;
+        Map<String, String> labels = Alert.this.labels;
+        AlertLabels shared = Alert.this.shared;
+        News news = Alert.this.news;
+        long revision = Alert.this.revision;
+        Instant firedAt = Alert.this.firedAt;
+        boolean extended = Alert.this.extended;
     }
 }

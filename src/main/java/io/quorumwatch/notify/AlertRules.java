@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -146,21 +147,9 @@ public record AlertRules(
                 || (!first
                         && (content.severity().compareTo(before.severity()) < 0
                                 || NewsRule.leftWindow(before, content)));
-        Alert next = new Alert(
-                previous.alias(),
-                previous.audience(),
-                previous.outage(),
-                previous.outageStart(),
-                previous.faultStart(),
-                previous.episodeLabel(),
-                content,
-                // A cluster that is being removed has lost its labels, and its alert must keep them.
-                context.conditions().plan() == null ? previous.labels() : context.labels(),
-                previous.shared(),
-                previous.news(),
-                previous.revision(),
-                previous.firedAt(),
-                extended);
+        // A cluster that is being removed has lost its labels, and its alert must keep them.
+        Map<String, String> labels = context.conditions().plan() == null ? previous.labels() : context.labels();
+        Alert next = previous.reporting(content, labels, extended);
         return next.withNews(receiver.newsRule().statements(first ? null : previous, next, incident, context));
     }
 

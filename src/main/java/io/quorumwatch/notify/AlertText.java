@@ -11,7 +11,6 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
-import io.quorumwatch.notify.message.MissedAlerts;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;

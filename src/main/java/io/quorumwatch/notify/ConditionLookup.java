@@ -14,6 +14,7 @@ import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,5 +53,10 @@ public record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
 
     String description(IncidentCondition condition) {
         return plan == null ? "" : plan.text().description(condition.condition(), condition.subject());
+    }
+
+    /** The audiences that the plan's conditions can notify, in their natural order. */
+    static Stream<Audience> audiencesOf(WatchPlan plan) {
+        return plan.enabled().stream().map(ConditionSpec::audience).distinct().sorted();
     }
 }

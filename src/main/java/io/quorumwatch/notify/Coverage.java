@@ -1,7 +1,6 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Audience;
-import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AlertLabels;
 import java.util.Collection;
@@ -38,14 +37,14 @@ final class Coverage {
         if (working.stream().anyMatch(failing::isReplicatedBy)) {
             return true;
         }
-        return failing.isChatOrMail()
+        return failing.integration().isChatOrMail()
                 && working.stream().anyMatch(Receiver::takesWarnings)
                 && (working.stream().anyMatch(failing::sharesMailsWith) || pagersReplace(failing, working));
     }
 
     private boolean pagersReplace(Receiver failing, List<Receiver> working) {
         List<Receiver> pagers = working.stream()
-                .filter(other -> other.isPager() && other.getsPageSeveritiesOf(failing))
+                .filter(other -> other.integration().isPager() && other.getsPageSeveritiesOf(failing))
                 .toList();
         return !pagers.isEmpty()
                 && routes().stream()
@@ -63,9 +62,6 @@ final class Coverage {
 
     private Stream<Route> routesOf(WatchPlan plan) {
         Map<String, String> labels = shared.with(plan.cluster().options().labels());
-        return plan.enabled().stream()
-                .map(ConditionSpec::audience)
-                .distinct()
-                .map(audience -> new Route(plan.watched(), labels, audience));
+        return ConditionLookup.audiencesOf(plan).map(audience -> new Route(plan.watched(), labels, audience));
     }
 }

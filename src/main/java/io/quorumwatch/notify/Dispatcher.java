@@ -8,7 +8,6 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.AlertLabels;
@@ -16,7 +15,6 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.notify.OpenIncidents.Change;
-import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -48,6 +46,9 @@ final class Dispatcher {
 
     /** After a start, this is enough to find the agent's own failures again. */
     static final Duration AGENT_REEVALUATION = Duration.ofMinutes(3);
+
+    /** After so long an absence, every stored alert waits for the {@link #REEVALUATION}. */
+    private static final Duration STATE_OUTDATED_AFTER = Duration.ofMinutes(4);
 
     private final DeliveryContext shared;
     private final Receivers receivers;
@@ -128,7 +129,7 @@ final class Dispatcher {
             // The alert about the unwritable disk is the likeliest to have no record.
             unconfirmed.put(agent.alias(), ClusterConfig.AGENT);
         }
-        boolean expired = journal.until().isBefore(now().minus(AlertmanagerIntegration.EXPIRY));
+        boolean expired = journal.until().isBefore(now().minus(STATE_OUTDATED_AFTER));
         restoreAlerts(stored.alerts(), incomplete || expired ? afterReevaluation() : 0);
     }
 
@@ -285,12 +286,8 @@ final class Dispatcher {
         if (!known && !change.incident().severity().pages()) {
             return false;
         }
-        List<Channel> channels = plan.enabled().stream()
-                .map(ConditionSpec::audience)
-                .distinct()
-                .sorted()
-                .map(Channel::of)
-                .toList();
+        List<Channel> channels =
+                ConditionLookup.audiencesOf(plan).map(Channel::of).toList();
         ClusterContext context = context(change.alias(), cluster);
         receivers.forEach((receiver, sender) -> sender.reconciler().assumeOpen(change.incident(), context, channels));
         apply(change, 0);

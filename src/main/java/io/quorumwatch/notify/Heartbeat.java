@@ -3,8 +3,6 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.config.HeartbeatConfig;
-import io.quorumwatch.config.ReceiverConfig;
-import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,11 +46,6 @@ final class Heartbeat {
         attempts = new AttemptHistory(shared);
     }
 
-    static Receiver receiver(HeartbeatConfig config) {
-        return Receiver.of(
-                NAME, new ReceiverConfig(Kind.WEBHOOK, config.url(), config.urlFile(), config.access(), null, "info"));
-    }
-
     HeartbeatConfig config() {
         return config;
     }
@@ -82,7 +75,9 @@ final class Heartbeat {
     static Future<Void> call(Transport transport, HeartbeatConfig config, String agent, Instant now) {
         String body = JsonText.of(
                 new TreeMap<>(Map.of("kind", NAME, "agent", agent, "at", String.valueOf(JsonForm.time(now)))));
-        return transport.resolve(receiver(config)).compose(destination -> transport.beat(destination, config, body));
+        return transport
+                .resolve(ReceiverFactory.heartbeat(config))
+                .compose(destination -> transport.beat(destination, config, body));
     }
 
     private void completed(long started, @Nullable Throwable error) {

@@ -1,12 +1,17 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
-import io.quorumwatch.notify.message.MessageProtocol;
+import io.quorumwatch.notify.Transport.Destination;
+import io.quorumwatch.time.AgentClock;
+import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that the pipeline knows of one kind of receiver: its delivery protocol, what a message looks like, and how it is posted. The defaults
@@ -47,8 +52,18 @@ public interface Integration {
     String render(Alert alert, Occasion occasion, ClusterContext context, Instant now);
 
     /** Returns the rules by which the alerts of this outbox are delivered. */
-    default DeliveryProtocol delivery(Outbox outbox, Transport transport) {
-        return new MessageProtocol(outbox);
+    DeliveryProtocol delivery(Outbox outbox, Transport transport);
+
+    /** Sends the alert of {@code notify test}, and returns by how much the receiver's clock is ahead if that matters. */
+    default Future<Duration> sendTest(
+            Transport transport, Destination destination, Alert firing, ClusterContext context, AgentClock clock) {
+        Alert resolved = firing.resolve(firing.content().resolvedAs(Resolution.RECOVERED, clock.wall()));
+        return transport
+                .post(destination, render(firing, Occasion.FIRST, context, clock.wall()))
+                .compose(opened -> isReadByPeople()
+                        ? Future.succeededFuture(opened)
+                        : transport.post(destination, render(resolved, Occasion.FIRST, context, clock.wall())))
+                .map(Duration.ZERO);
     }
 
     /** The alerts that it can have for one cluster. */
@@ -59,6 +74,31 @@ public interface Integration {
     /** Whether people read each message. They are spared routine work, and can get reminders. */
     default boolean isReadByPeople() {
         return true;
+    }
+
+    /** Whether people get only the short message of an alert, directly or passed on. */
+    default boolean showsShortMessage() {
+        return isReadByPeople();
+    }
+
+    /** The highest severity at which an update wakes nobody; null for a pager. */
+    default @Nullable Severity quietUpTo() {
+        return null;
+    }
+
+    /** Whether its pages are known to wake a person, so that it can {@linkplain Coverage cover} chat and mail. */
+    default boolean isPager() {
+        return false;
+    }
+
+    /** Whether it is known to wake nobody, so that a pager can cover it. */
+    default boolean isChatOrMail() {
+        return false;
+    }
+
+    /** Whether the receivers of this kind are replicas, which cover each other. */
+    default boolean hasReplicas() {
+        return false;
     }
 
     /** Whether its secret selects the service that gets a message, as a routing key does. */

@@ -29,10 +29,8 @@ final class OutageIdentities {
                 ? known.identity()
                 : gate.identityOf(cluster, outage);
         if (identity == null) {
-            identity = gate.hasAgentsThatReuseOutageKeys()
-                    ? OutageIdentity.LEGACY
-                    : OutageIdentity.choose(
-                            outage, Instants.later(known == null ? null : known.alertStart(), startedAt));
+            Instant earlierUntil = Instants.later(known == null ? null : known.alertStart(), startedAt);
+            identity = OutageIdentity.choose(outage, earlierUntil, gate.hasAgentsThatReuseOutageKeys());
         }
         remember(alias, cluster, outage, identity);
         return identity;

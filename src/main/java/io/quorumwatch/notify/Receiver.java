@@ -7,17 +7,9 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
-import io.quorumwatch.config.template.BodyTemplate;
-import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
-import io.quorumwatch.notify.message.EmailIntegration;
-import io.quorumwatch.notify.message.SlackIntegration;
-import io.quorumwatch.notify.message.TemplateIntegration;
-import io.quorumwatch.notify.message.WebhookIntegration;
-import io.quorumwatch.notify.pagerduty.PagerDutyIntegration;
+import java.net.URI;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -28,21 +20,10 @@ import org.jspecify.annotations.Nullable;
  * @param key its name in the receipts and journals of earlier releases
  * @param sharesUrl whether another receiver has the same URL, in which case the key depends on their order
  * @param source a fingerprint of its URL and secret settings, which identifies it when its routing changes
+ * @param integration follows from the configuration, and so has no part in equality
  */
-public record Receiver(String id, String key, boolean sharesUrl, String source, ReceiverConfig config) {
-
-    /** The preset of ntfy is not among them, because its priority can wake people. */
-    private static final Set<String> CHAT_PRESETS = Set.of("discord", "google-chat", "mattermost", "teams", "telegram");
-
-    static Receiver of(String key, ReceiverConfig config) {
-        return of(key, key, false, config);
-    }
-
-    static Receiver of(String id, String key, boolean sharesUrl, ReceiverConfig config) {
-        String source = Signature.fingerprint(Objects.toString(config.urlFile(), config.url()) + " " + secret(config)
-                + integration(config).address());
-        return new Receiver(id, key, sharesUrl, config.kind().key() + ":" + source, config);
-    }
+public record Receiver(
+        String id, String key, boolean sharesUrl, String source, ReceiverConfig config, Integration integration) {
 
     /** Returns the secret itself or the name of its file, for fingerprints only. */
     static String secret(ReceiverConfig config) {
@@ -54,7 +35,13 @@ public record Receiver(String id, String key, boolean sharesUrl, String source, 
     }
 
     public String server() {
-        return ReceiverNames.server(config.url());
+        return server(config.url());
+    }
+
+    /** Returns the host and port of a URL. */
+    static String server(String url) {
+        String authority = URI.create(url).getAuthority();
+        return authority.substring(authority.lastIndexOf('@') + 1);
     }
 
     Severity minSeverity() {
@@ -85,10 +72,10 @@ public record Receiver(String id, String key, boolean sharesUrl, String source, 
                 && minSeverity() == other.minSeverity();
     }
 
-    /** Whether both are Alertmanagers, and the other gets the same pages. */
+    /** Whether both are replicas of one kind of service, and the other gets the same pages. */
     boolean isReplicatedBy(Receiver other) {
-        return kind() == Kind.ALERTMANAGER
-                && other.kind() == Kind.ALERTMANAGER
+        return integration.hasReplicas()
+                && kind() == other.kind()
                 && config.match().equals(other.config.match())
                 && other.getsPageSeveritiesOf(this);
     }
@@ -102,48 +89,22 @@ public record Receiver(String id, String key, boolean sharesUrl, String source, 
         return !minSeverity().pages();
     }
 
-    boolean isPager() {
-        return kind() == Kind.PAGERDUTY || kind() == Kind.ALERTMANAGER;
-    }
-
-    boolean isChatOrMail() {
-        BodyTemplate template = config.template();
-        return kind() == Kind.SLACK
-                || kind() == Kind.EMAIL
-                || (template != null && CHAT_PRESETS.contains(template.name()));
-    }
-
-    public Integration integration() {
-        return integration(config);
-    }
-
-    /** The only place that knows the kinds of receiver. */
-    public static Integration integration(ReceiverConfig config) {
-        return switch (config.kind()) {
-            case ALERTMANAGER -> new AlertmanagerIntegration();
-            case WEBHOOK ->
-                config.template() == null ? new WebhookIntegration() : TemplateIntegration.of(config.template());
-            case SLACK -> new SlackIntegration();
-            case PAGERDUTY -> new PagerDutyIntegration();
-            case EMAIL -> new EmailIntegration(Objects.requireNonNull(config.email()));
-        };
-    }
-
-    /** People read what Alertmanager passes on, so it has their rule. {@code AlertNews} sends it the other changes too. */
     NewsRule newsRule() {
         return new NewsRule(
-                config.allChanges(),
-                integration().isReadByPeople() || kind() == Kind.ALERTMANAGER,
-                config.absenceGrace(),
-                quietUpTo());
+                config.allChanges(), integration.showsShortMessage(), config.absenceGrace(), integration.quietUpTo());
     }
 
-    /** A template can give every message of a page the priority that wakes people, as that of ntfy does. */
-    private @Nullable Severity quietUpTo() {
-        return switch (config.kind()) {
-            case SLACK, EMAIL -> Severity.CRITICAL;
-            case WEBHOOK -> Severity.WARNING;
-            case ALERTMANAGER, PAGERDUTY -> null;
-        };
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Receiver that
+                && id.equals(that.id)
+                && key.equals(that.key)
+                && sharesUrl == that.sharesUrl
+                && config.equals(that.config);
+    }
+
+    @Override
+    public int hashCode() {
+        return id.hashCode();
     }
 }

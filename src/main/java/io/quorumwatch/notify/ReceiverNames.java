@@ -2,7 +2,6 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ReceiverConfig;
-import java.net.URI;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -40,7 +39,7 @@ final class ReceiverNames {
             distinct.putIfAbsent(
                     new ReceiverConfig(
                             each.kind(),
-                            url(each) + Receiver.integration(each).address(),
+                            url(each) + ReceiverFactory.integration(each).address(),
                             null,
                             each.access(),
                             each.secret(),
@@ -64,11 +63,11 @@ final class ReceiverNames {
                             .toList()
                             .indexOf(config)
                     + 1;
-            String shown = Receiver.integration(config).displayName();
+            String shown = ReceiverFactory.integration(config).displayName();
             entries.put(
-                    Receiver.of(id(config, configs), uses == 1 ? key : key + "-" + uses, sharesUrl, config),
+                    ReceiverFactory.create(id(config, configs), uses == 1 ? key : key + "-" + uses, sharesUrl, config),
                     new Entry(
-                            server(config.url()),
+                            Receiver.server(config.url()),
                             config.kind().key(),
                             shown.isEmpty() ? String.valueOf(position) : shown));
         }
@@ -77,19 +76,15 @@ final class ReceiverNames {
         return names;
     }
 
-    /** Returns the host and port of a URL. */
-    static String server(String url) {
-        String authority = URI.create(url).getAuthority();
-        return authority.substring(authority.lastIndexOf('@') + 1);
-    }
-
     /** The hash is too short to reveal a secret URL. */
     private static String urlKey(ReceiverConfig config) {
-        return server(url(config)) + '#' + Integer.toHexString(url(config).hashCode() & 0xffff);
+        return Receiver.server(url(config))
+                + '#'
+                + Integer.toHexString(url(config).hashCode() & 0xffff);
     }
 
     private static String url(ReceiverConfig config) {
-        return Receiver.integration(config).postUrl(config.url());
+        return ReceiverFactory.integration(config).postUrl(config.url());
     }
 
     /** Routing and credentials count only among receivers with one destination, so that editing them keeps the fleet's receipts. */
@@ -111,8 +106,8 @@ final class ReceiverNames {
 
     private static String destination(ReceiverConfig config) {
         return config.kind() + " " + url(config) + " "
-                + (Receiver.integration(config).routesBySecret() ? Receiver.secret(config) : "")
-                + Receiver.integration(config).address();
+                + (ReceiverFactory.integration(config).routesBySecret() ? Receiver.secret(config) : "")
+                + ReceiverFactory.integration(config).address();
     }
 
     /**

@@ -5,13 +5,10 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
-import io.quorumwatch.notify.alertmanager.ReceiverClock;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.OnContext;
 import io.vertx.core.Future;
@@ -83,7 +80,7 @@ public final class TestNotification {
             HeartbeatConfig heartbeat = settings.heartbeat();
             if (heartbeat != null) {
                 results.add(result(
-                        Heartbeat.receiver(heartbeat),
+                        ReceiverFactory.heartbeat(heartbeat),
                         Heartbeat.NAME,
                         Heartbeat.call(client, heartbeat, agentId, clock.wall()).map(Duration.ZERO)));
             }
@@ -102,40 +99,7 @@ public final class TestNotification {
 
     /** Sends the notification, and returns the offset of the receiver's clock. */
     private Future<Duration> sendTo(ReceiverClient client, Receiver receiver, Alert firing) {
-        Integration integration = receiver.integration();
-        return client.resolve(receiver).compose(destination -> {
-            if (receiver.kind() == Kind.ALERTMANAGER) {
-                // The alert is left to expire, because one that resolves within group_wait is never routed.
-                return postInTime(client, destination, firing);
-            }
-            Alert resolved = firing.resolve(firing.content().resolvedAs(Resolution.RECOVERED, clock.wall()));
-            return post(client, destination, firing)
-                    .compose(opened -> integration.isReadByPeople()
-                            ? Future.succeededFuture(opened)
-                            : post(client, destination, resolved))
-                    .map(Duration.ZERO);
-        });
-    }
-
-    /** Posts the alert, and once more with corrected times if the response shows that the clocks differ. */
-    private Future<Duration> postInTime(ReceiverClient client, Transport.Destination destination, Alert firing) {
-        long began = clock.nanos();
-        return postAlert(client, destination, firing, Duration.ZERO).compose(response -> {
-            ReceiverClock theirs = new ReceiverClock(clock);
-            return theirs.observe(response.date(), Duration.ofNanos(clock.nanos() - began))
-                    ? postAlert(client, destination, firing, theirs.offset()).map(theirs.offset())
-                    : Future.succeededFuture(Duration.ZERO);
-        });
-    }
-
-    private Future<Transport.Response> postAlert(
-            ReceiverClient client, Transport.Destination destination, Alert firing, Duration clockOffset) {
-        String message = new AlertmanagerIntegration().render(firing, context, clock.wall(), clockOffset);
-        return client.post(destination, AlertmanagerIntegration.join(List.of(message)));
-    }
-
-    private Future<Transport.Response> post(ReceiverClient client, Transport.Destination destination, Alert state) {
-        Integration integration = destination.receiver().integration();
-        return client.post(destination, integration.render(state, Integration.Occasion.FIRST, context, clock.wall()));
+        return client.resolve(receiver)
+                .compose(destination -> receiver.integration().sendTest(client, destination, firing, context, clock));
     }
 }

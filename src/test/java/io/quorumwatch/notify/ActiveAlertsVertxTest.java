@@ -30,7 +30,7 @@ class ActiveAlertsVertxTest {
                     var unused = request.response().setStatusCode(status).end(request.method() + " " + request.uri());
                 })
                 .listen(0, "127.0.0.1"));
-        Receiver receiver = Receiver.of(
+        Receiver receiver = ReceiverFactory.create(
                 "r", ReceiverConfig.of(Kind.ALERTMANAGER, "http://127.0.0.1:" + server.actualPort() + path, null));
         return await(OnContext.run(vertx.getOrCreateContext(), () -> {
             ReceiverClient client = new ReceiverClient(vertx, new VirtualTime());

@@ -95,7 +95,7 @@ class AlertTest {
         ClusterContext context =
                 ClusterContext.of("kv", "kv", Profiles.load().profile(cluster).plan(cluster), null, null);
         AlertRules rules = new AlertRules(
-                Receiver.of("r", ReceiverConfig.of(Kind.ALERTMANAGER, "http://am.test", null)),
+                ReceiverFactory.create("r", ReceiverConfig.of(Kind.ALERTMANAGER, "http://am.test", null)),
                 incident,
                 context,
                 false,

@@ -260,6 +260,8 @@ class DeliveryFaultsTest {
         world.agent().diskFull = false;
         world.open.clear();
         world.open.put("kv", journaled);
+        // The fault is over, so only the journal has it.
+        world.agent().confirms = (cluster, condition) -> false;
         world.start(world.agent());
         world.advance(9);
         world.recover("kv");

@@ -30,8 +30,8 @@ class DeliveryFileTest {
     private Path directory;
 
     private static StoredAlert alert(String cluster, long delivered) {
-        Receiver receiver =
-                Receiver.of("key", ReceiverConfig.of(Kind.PAGERDUTY, "http://pd.test/", new Secret.Inline("s3cret")));
+        Receiver receiver = ReceiverFactory.create(
+                "key", ReceiverConfig.of(Kind.PAGERDUTY, "http://pd.test/", new Secret.Inline("s3cret")));
         Alert alert = new AlertRules(
                         receiver,
                         Trouble.paging(cluster),

@@ -39,7 +39,7 @@ class FormatterErrorsTest {
 
     @Test
     void aMessageThatCannotBeFormattedDelaysNoOtherAndIsTriedAgain() {
-        Receiver receiver = Receiver.of("r", world.alertmanager.config());
+        Receiver receiver = ReceiverFactory.create("r", world.alertmanager.config());
         BrokenLabels labels = new BrokenLabels();
         DeliveryContext shared = new DeliveryContext(
                 "a0",

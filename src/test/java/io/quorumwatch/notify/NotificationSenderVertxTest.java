@@ -72,7 +72,7 @@ class NotificationSenderVertxTest {
         String url = mock.url(kind == Kind.PAGERDUTY ? "/v2/enqueue" : "/" + kind.key());
         keyFile = Files.writeString(directory.resolve("key"), MockReceiver.ROUTING_KEY + "\r\n");
         urlFile = Files.writeString(directory.resolve("url"), url);
-        Receiver receiver = Receiver.of(
+        Receiver receiver = ReceiverFactory.create(
                 "r", new ReceiverConfig(kind, url, urlFile, Access.PLAIN, new Secret.InFile(keyFile), "info"));
         sender = new NotificationSender(
                 receiver,

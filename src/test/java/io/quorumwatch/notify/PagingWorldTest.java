@@ -91,7 +91,7 @@ class PagingWorldTest {
     /** The receivers have a generator of their own, so that a further recipe leaves each seed its history. */
     private void begin(int seed) {
         Random settings = new Random(new SplittableRandom(seed).split().nextLong());
-        Recipe recipe = Recipe.values()[settings.nextInt(Recipe.values().length)];
+        Recipe recipe = List.of(Recipe.values()).get(settings.nextInt(Recipe.values().length));
         boolean regression = IntStream.of(FURTHER_SEEDS).anyMatch(each -> each == seed);
         world = new PagingWorld(random, Layout.draw(random), regression ? Recipe.BOTH_PAGERS_AND_SLACK : recipe);
         promises = new PagingPromises(world);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.notify.ModelLink.Latency;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -128,5 +129,19 @@ class ReturningAgentTest {
         world.advance(60);
 
         assertThat(alertmanager.open()).isEmpty();
+    }
+
+    @Test
+    void aLookupDoesNotTakeEveryConnectionThatWorks() {
+        world.fire("kv", Trouble.WARNING);
+        world.settle();
+        page();
+        AtomicInteger connections = new AtomicInteger();
+        world.agent().link.resetsConnection =
+                receiver -> receiver.equals(alertmanager) && connections.incrementAndGet() % 2 == 0;
+
+        world.advance(280);
+
+        assertThat(alertmanager.open()).anyMatch(each -> each.cluster().equals("kv"));
     }
 }

@@ -14,12 +14,16 @@ import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.Transport;
+import io.quorumwatch.notify.Transport.Destination;
+import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Instants;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Posts alerts to Alertmanager's API, as Prometheus does. */
@@ -107,6 +111,40 @@ public final class AlertmanagerIntegration implements Integration {
         return false;
     }
 
+    /** People read what Alertmanager passes on. {@link AlertNews} sends it the other changes too. */
+    @Override
+    public boolean showsShortMessage() {
+        return true;
+    }
+
+    @Override
+    public boolean isPager() {
+        return true;
+    }
+
+    @Override
+    public boolean hasReplicas() {
+        return true;
+    }
+
+    /**
+     * The alert is left to expire, because one that resolves within group_wait is never routed. It is posted once more with corrected times
+     * if the response shows that the clocks differ.
+     */
+    @Override
+    public Future<Duration> sendTest(
+            Transport transport, Destination destination, Alert firing, ClusterContext context, AgentClock clock) {
+        Function<Duration, Future<Transport.Response>> post =
+                offset -> transport.post(destination, join(List.of(render(firing, context, clock.wall(), offset))));
+        long began = clock.nanos();
+        return post.apply(Duration.ZERO).compose(response -> {
+            ReceiverClock theirs = new ReceiverClock(clock);
+            return theirs.observe(response.date(), Duration.ofNanos(clock.nanos() - began))
+                    ? post.apply(theirs.offset()).map(theirs.offset())
+                    : Future.succeededFuture(Duration.ZERO);
+        });
+    }
+
     @Override
     public DeliveryProtocol delivery(Outbox outbox, Transport transport) {
         return new AlertmanagerProtocol(this, outbox, transport);
@@ -119,7 +157,7 @@ public final class AlertmanagerIntegration implements Integration {
     }
 
     /** Joins rendered alerts into one request. */
-    public static String join(List<String> messages) {
+    static String join(List<String> messages) {
         return "[" + String.join(",", messages) + "]";
     }
 

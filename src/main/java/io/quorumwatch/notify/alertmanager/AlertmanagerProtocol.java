@@ -194,14 +194,16 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     }
 
     /**
-     * Independent agents share their labels, so what one repeats can overwrite what the other has sent since. A new page waits for no lookup.
-     * Without the list, everything is sent: a needless page is better than a lost page or resolution.
+     * Independent agents share their labels, so what one repeats can overwrite what the other has sent since. Neither a new page nor a retry
+     * waits for the list. Without it, everything is sent: a needless page is better than a lost page or resolution.
      */
     @Override
     public @Nullable Future<?> lookUp(Notification notification, Destination destination) {
         Set<Delivery> batch = notification.alerts().keySet();
         boolean mayOverwrite = batch.stream().anyMatch(each -> isAcceptedEnd(each) || restored.isUnconfirmed(each));
-        if (!mayOverwrite || batch.stream().anyMatch(AlertmanagerProtocol::isNewPage)) {
+        if (!mayOverwrite
+                || outbox.attempts().isFailing()
+                || batch.stream().anyMatch(AlertmanagerProtocol::isNewPage)) {
             return null;
         }
         return ActiveAlerts.read(transport, destination).onSuccess(active -> {

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** How far a receiver's clock is from the agent's, according to the {@code Date} of its responses. */
-public final class ReceiverClock {
+final class ReceiverClock {
 
     /** A smaller difference does no harm, and cannot be measured with dates in whole seconds. */
     private static final Duration TOLERANCE = Duration.ofSeconds(2);
@@ -19,12 +19,12 @@ public final class ReceiverClock {
 
     private long readNanos;
 
-    public ReceiverClock(AgentClock clock) {
+    ReceiverClock(AgentClock clock) {
         this.clock = clock;
     }
 
     /** By how much the receiver's clock is ahead; zero while that is unknown or too little to matter. */
-    public Duration offset() {
+    Duration offset() {
         if (read == null) {
             return Duration.ZERO;
         }
@@ -33,7 +33,7 @@ public final class ReceiverClock {
     }
 
     /** Takes the date of a response that has just arrived, and returns whether the offset has changed. */
-    public boolean observe(@Nullable Instant date, Duration roundTrip) {
+    boolean observe(@Nullable Instant date, Duration roundTrip) {
         if (date == null) {
             return false;
         }

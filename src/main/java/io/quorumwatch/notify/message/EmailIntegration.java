@@ -1,10 +1,10 @@
 package io.quorumwatch.notify.message;
 
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.PlainText;
 import io.vertx.ext.mail.MailMessage;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.UUID;
 
 /** Renders mails with a text and an HTML part. No header quotes a member's response. */
-public record EmailIntegration(Email email) implements Integration {
+public record EmailIntegration(Email email) implements MessageIntegration {
 
     private static final int MAX_SUBJECT = 200;
 
@@ -67,5 +67,15 @@ public record EmailIntegration(Email email) implements Integration {
 
     private static String id(String identity) {
         return "<" + UUID.nameUUIDFromBytes(identity.getBytes(StandardCharsets.UTF_8)) + "@quorumwatch.invalid>";
+    }
+
+    @Override
+    public Severity quietUpTo() {
+        return Severity.CRITICAL;
+    }
+
+    @Override
+    public boolean isChatOrMail() {
+        return true;
     }
 }

@@ -8,6 +8,7 @@ import io.quorumwatch.notify.AlertRules;
 import io.quorumwatch.notify.AttemptHistory.FailurePeriod;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.MissedAlerts;
 import io.quorumwatch.notify.Outages;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.Receipts;
@@ -20,13 +21,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** Chat, mail and webhooks get each piece of news once. People can also get reminders, and one note for the alerts that they have missed. */
-public final class MessageProtocol extends SequentialProtocol {
+final class MessageProtocol extends SequentialProtocol {
 
     private final Receiver receiver;
     private final boolean forPeople;
     private final MissedAlerts missed = new MissedAlerts();
 
-    public MessageProtocol(Outbox outbox) {
+    MessageProtocol(Outbox outbox) {
         super(outbox);
         receiver = outbox.receiver();
         forPeople = receiver.integration().isReadByPeople();

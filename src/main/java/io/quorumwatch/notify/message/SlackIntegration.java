@@ -1,11 +1,11 @@
 package io.quorumwatch.notify.message;
 
 import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
-import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.PlainText;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Posts Block Kit messages. Only the agent's own links and code spans are markup, so member text cannot mention users or add links. */
-public final class SlackIntegration implements Integration {
+public final class SlackIntegration implements MessageIntegration {
 
     private static final int MAX_HEADER = 150;
     private static final int MAX_TEXT = 3000;
@@ -62,7 +62,9 @@ public final class SlackIntegration implements Integration {
 
     @Override
     public String explain(int status, String startOfBody) {
-        return ERROR_CODE.matcher(startOfBody).matches() ? startOfBody : Integration.super.explain(status, startOfBody);
+        return ERROR_CODE.matcher(startOfBody).matches()
+                ? startOfBody
+                : MessageIntegration.super.explain(status, startOfBody);
     }
 
     @Override
@@ -113,5 +115,15 @@ public final class SlackIntegration implements Integration {
 
     private static String escape(String text) {
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
+    }
+
+    @Override
+    public Severity quietUpTo() {
+        return Severity.CRITICAL;
+    }
+
+    @Override
+    public boolean isChatOrMail() {
+        return true;
     }
 }

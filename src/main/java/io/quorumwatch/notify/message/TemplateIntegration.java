@@ -5,17 +5,17 @@ import io.quorumwatch.config.template.BodyTemplate;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.PlainText;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /** Posts a webhook's own body template, usually to a chat service. */
-public class TemplateIntegration implements Integration {
+public class TemplateIntegration implements MessageIntegration {
 
     // In bytes. Together they stay within the 4,096 of a Telegram or ntfy message, and of a Discord embed.
     private static final int MAX_HEADLINE = 200;
@@ -26,6 +26,9 @@ public class TemplateIntegration implements Integration {
 
     /** Matches only from the start of a run of white space, or else a long run would take quadratic time. */
     private static final Pattern LINE_BREAK = Pattern.compile("(?<!\\s)\\s*\n\\s*");
+
+    /** The preset of ntfy is not among them, because its priority can wake people. */
+    private static final Set<String> CHAT_PRESETS = Set.of("discord", "google-chat", "mattermost", "teams", "telegram");
 
     private final BodyTemplate template;
 
@@ -73,6 +76,11 @@ public class TemplateIntegration implements Integration {
     @Override
     public Request request(String message, String secret) {
         return new WebhookIntegration().request(message, secret);
+    }
+
+    @Override
+    public boolean isChatOrMail() {
+        return CHAT_PRESETS.contains(template.name());
     }
 
     /** Two chats of one Telegram bot, or two ntfy topics, have the same URL. */

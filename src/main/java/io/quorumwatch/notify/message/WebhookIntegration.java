@@ -9,7 +9,6 @@ import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.ClusterContext;
-import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.Signature;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,7 +17,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Posts the incident as it is on the event bus, with its summary, labels, links and deduplication key. */
-public final class WebhookIntegration implements Integration {
+public final class WebhookIntegration implements MessageIntegration {
 
     @Override
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {

@@ -73,6 +73,11 @@ public final class PagerDutyIntegration implements Integration {
     }
 
     @Override
+    public boolean isPager() {
+        return true;
+    }
+
+    @Override
     public boolean routesBySecret() {
         return true;
     }

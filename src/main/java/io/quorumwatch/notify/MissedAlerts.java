@@ -1,4 +1,4 @@
-package io.quorumwatch.notify.message;
+package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
@@ -12,11 +12,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.Message;
-import io.quorumwatch.notify.Alert;
-import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.AttemptHistory.FailurePeriod;
-import io.quorumwatch.notify.Channel;
-import io.quorumwatch.notify.ClusterContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -34,7 +30,7 @@ public final class MissedAlerts {
     private @Nullable FailurePeriod failures;
 
     /** Adds an alert whose resolution was dropped. A mere warning that has ended is not worth a note. */
-    void add(Alert dropped, FailurePeriod period) {
+    public void add(Alert dropped, FailurePeriod period) {
         Durations durations = dropped.content().durations();
         boolean lostSight = durations != null && durations.unseenMs() > 0;
         if (dropped.cluster().equals(ClusterConfig.AGENT)
@@ -45,18 +41,18 @@ public final class MissedAlerts {
         failures = new FailurePeriod(failures == null ? period.from() : failures.from(), period.until());
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return failures == null;
     }
 
-    void clear() {
+    public void clear() {
         unseen.clear();
         others.clear();
         failures = null;
     }
 
     /** Returns the note. It is a resolved alert of the agent, so it wakes nobody and needs no second message. */
-    Alert note(String agent, ClusterContext context, Instant now) {
+    public Alert note(String agent, ClusterContext context, Instant now) {
         FailurePeriod period = Objects.requireNonNull(failures);
         List<String> facts = List.of(
                 "Its requests failed from " + AlertText.TIME.format(period.from()) + " to "
@@ -96,12 +92,12 @@ public final class MissedAlerts {
     }
 
     /** Returns the alias of the note, which must differ from that of the agent's own alert. */
-    static String alias(String agent) {
+    public static String alias(String agent) {
         return ClusterConfig.AGENT + "/" + agent + "/" + CAUSE;
     }
 
     /** Returns what a person reads if the incident is such a note, and null otherwise. */
-    public static @Nullable Message message(Incident content) {
+    static @Nullable Message message(Incident content) {
         if (!content.watched().equals(ClusterConfig.AGENT)
                 || !content.firstCause().cause().equals(CAUSE)) {
             return null;
