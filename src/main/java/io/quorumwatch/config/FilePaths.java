@@ -2,6 +2,8 @@ package io.quorumwatch.config;
 
 import io.quorumwatch.internal.Unicode;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -85,6 +87,13 @@ final class FilePaths {
             return null;
         }
         beforeRead.accept(path);
+        if (isForbidden(path)) {
+            setting.refuse(
+                    "permission denied: " + setting.display(path.toString()),
+                    "a file that " + user() + " may read",
+                    null);
+            return null;
+        }
         String wrong = wrong(path, mayBeEmpty);
         if (wrong != null) {
             setting.refuse(
@@ -131,15 +140,28 @@ final class FilePaths {
         return Files.readAllBytes(path);
     }
 
+    /** A file in a directory that may not be searched is denied too, and would otherwise seem to be missing. */
+    private static boolean isForbidden(Path path) {
+        try {
+            path.getFileSystem().provider().checkAccess(path, AccessMode.READ);
+            return false;
+        } catch (IOException failure) {
+            return failure instanceof AccessDeniedException;
+        }
+    }
+
+    /** The JVM has no name for a user without an entry in the system's database. */
+    private static String user() {
+        String name = System.getProperty("user.name", "?");
+        return name.equals("?") ? "the agent's user" : "the user " + OneLine.of(name);
+    }
+
     private static @Nullable String wrong(Path path, boolean mayBeEmpty) {
         if (!Files.exists(path)) {
             return "file not found:";
         }
         if (Files.isDirectory(path)) {
             return "is a directory:";
-        }
-        if (!Files.isReadable(path)) {
-            return "cannot read";
         }
         try {
             return !mayBeEmpty && Files.isRegularFile(path) && Files.size(path) == 0 ? "empty file:" : null;

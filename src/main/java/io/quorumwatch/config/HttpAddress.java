@@ -13,8 +13,7 @@ final class HttpAddress {
 
     private static final String ALLOWED = "a URL such as http://HOST:PORT/PATH or https://HOST/PATH";
     private static final Pattern CREDENTIALS = Pattern.compile("^([^/?#]*//)?[^/?#]*@.*");
-    private static final Pattern WITHOUT_SCHEME =
-            Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+)(:\\d{1,5})?(/\\S*)?");
+    private static final Pattern WITHOUT_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+)(/[^\\s@]*)?");
 
     private HttpAddress() {}
 
@@ -29,6 +28,12 @@ final class HttpAddress {
                     "URL contains credentials", "a URL without user:password@ (for members, use basic-auth)", null);
             return null;
         }
+        if (WITHOUT_PORT.matcher(text).matches()) {
+            // Port 80 is hardly ever right, so no URL is suggested.
+            setting.refuse(
+                    "the port is missing in " + OneLine.quoted(Urls.redact(text)), "HOST:PORT, or " + ALLOWED, null);
+            return null;
+        }
         URI address = parse(UrlHost.withScheme(text, false));
         String wrong = address == null ? ALLOWED : wrong(address);
         if (address == null || wrong != null) {
@@ -39,7 +44,7 @@ final class HttpAddress {
                             ? "invalid URL (not shown because it may contain a password)"
                             : OneLine.quoted(Urls.redact(text)),
                     (wrong == null ? ALLOWED : wrong) + (text.contains("${") ? " (write a variable as ${NAME})" : ""),
-                    secret ? null : proposal(Urls.redact(text), path));
+                    null);
             return null;
         }
         return address.getRawPath().isEmpty() ? UrlHost.withPath(address, path) : address;
@@ -113,17 +118,6 @@ final class HttpAddress {
             return "a port from 1 to 65535";
         }
         return address.getRawFragment() == null ? null : "a URL without a #fragment";
-    }
-
-    private static @Nullable String proposal(String text, String path) {
-        if (!WITHOUT_SCHEME.matcher(text).matches()) {
-            return null;
-        }
-        URI proposed = parse("http://" + text);
-        if (proposed == null || wrong(proposed) != null) {
-            return null;
-        }
-        return proposed.getRawPath().isEmpty() ? proposed + path : proposed.toString();
     }
 
     private static @Nullable URI parse(String text) {

@@ -284,7 +284,17 @@ final class Setting {
 
     /** Reports a problem whose text does not contain the value. */
     void refuseKey(String found, String allowed, @Nullable String nearest) {
-        problems.add(line, path, found, allowed, nearest);
+        problems.add(
+                line,
+                path,
+                found,
+                allowed + (hasNoBreakSpace() ? "; the value" + YamlText.HAS_NO_BREAK_SPACE : ""),
+                nearest);
+    }
+
+    /** After a key's colon, it turns a mapping into one text. */
+    private boolean hasNoBreakSpace() {
+        return node instanceof ScalarNode scalar && scalar.getValue().indexOf('\u00a0') >= 0;
     }
 
     private boolean mayBeSecret() {

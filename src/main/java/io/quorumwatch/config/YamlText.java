@@ -15,6 +15,8 @@ import org.yaml.snakeyaml.reader.ReaderException;
  */
 final class YamlText {
 
+    static final String HAS_NO_BREAK_SPACE = " has a no-break space (U+00A0), which YAML does not read as a space";
+
     /** Ten times the largest fleet that one process is meant to watch. */
     static final int LARGEST = 4 * 1024 * 1024;
 
@@ -90,10 +92,7 @@ final class YamlText {
     /** It looks like a space, often comes from a web page, and can cause an error on a later line. */
     private static String noBreakSpace(String text) {
         int index = text.indexOf('\u00a0');
-        return index < 0
-                ? ""
-                : "; line " + text.substring(0, index + 1).lines().count()
-                        + " has a no-break space (U+00A0), which YAML does not read as a space";
+        return index < 0 ? "" : "; line " + text.substring(0, index + 1).lines().count() + HAS_NO_BREAK_SPACE;
     }
 
     private static boolean isAtVariable(@Nullable Mark mark, String text) {

@@ -86,7 +86,7 @@ class AcceptedFormsTest {
             thresholds: {quorum-lost: 5 min}              | did you mean "5m"
             poll-every: 1s, scrape_interval: 2s           | same setting as poll-every
             poll-every: 1s, scrape-timeout: 2s            | at most poll-every
-            members: [db]                                 | did you mean "http://db/metrics"
+            members: [db]                                 | the port is missing
             members: ["http://db_2:70000"]                | a port from 1 to 65535
             static_configs: [{targets: ["a:1"]}]          | expected members: [HOST:PORT]
             metrics_path: /metrics                        | the path in each URL

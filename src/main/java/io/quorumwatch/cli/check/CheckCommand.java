@@ -10,6 +10,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.config.WebConfigLoader;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -67,9 +68,13 @@ public final class CheckCommand implements Callable<Integer> {
             Path webConfig = syntaxOnly.isSet() ? null : config.http().webConfigFile();
             List<DiscoveryFiles> files = syntaxOnly.isSet() ? List.of() : DiscoveryFiles.read(config);
             boolean valid = files.stream().allMatch(DiscoveryFiles::isValid);
-            report.understood(path, config, webConfig == null ? null : WebConfigLoader.load(webConfig), valid);
+            WebConfig web = webConfig == null ? null : WebConfigLoader.load(webConfig);
+            report.understood(path, config, web, valid);
             ConfigWarning.of(config, Instant.now(), Runtime.getRuntime().maxMemory())
                     .forEach(report::warned);
+            if (web != null) {
+                ConfigWarning.ofLogins(config, web).forEach(report::warned);
+            }
             if (live) {
                 valid = new ScrapedLook(report).lookAtAll(EventBusAddress.refuseStandalone(config, path));
                 if (!format.isJson()) {

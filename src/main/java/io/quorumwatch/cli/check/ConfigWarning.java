@@ -6,6 +6,7 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.profile.Profiles;
 import java.time.Duration;
@@ -113,7 +114,7 @@ public record ConfigWarning(String key, String reason, String text) {
     }
 
     /**
-     * All of the configuration, and that the heap is too small for it, which a running agent says by itself.
+     * All of the configuration, and that the heap or the member limit is too small for it, which a running agent says by itself.
      *
      * @param heapBytes the heap of an agent that is started as this process was
      */
@@ -128,7 +129,27 @@ public record ConfigWarning(String key, String reason, String text) {
                     "the heap has room for " + room + " members, and there are " + members + "; start Java with "
                             + HeapRoom.options(members)));
         }
+        if (members > config.agent().maxMembers()) {
+            warnings.add(new ConfigWarning(
+                    "agent.max-members",
+                    "member_limit",
+                    "there are " + members + " members, and the limit is "
+                            + config.agent().maxMembers() + "; the clusters that do not fit will not be monitored"));
+        }
         return warnings;
+    }
+
+    /** The users who may acknowledge, and cannot log in. */
+    static List<ConfigWarning> ofLogins(AgentConfig config, WebConfig web) {
+        List<String> missing = config.http().acknowledgeUsers().stream()
+                .filter(user -> !web.users().containsKey(user))
+                .toList();
+        return missing.isEmpty()
+                ? List.of()
+                : List.of(new ConfigWarning(
+                        "http.acknowledge-users",
+                        "unknown_user",
+                        "no such user in basic_auth_users of http.web-config-file: " + String.join(", ", missing)));
     }
 
     /** Logs all of the configuration. */

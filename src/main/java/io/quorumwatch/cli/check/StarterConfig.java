@@ -43,7 +43,7 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
 
             # Incidents are not sent anywhere until you add a receiver:
             # notify:
-            #   alertmanagers: ["http://127.0.0.1:9093"]
+            #   alertmanagers: [{url: "http://127.0.0.1:9093", absence-grace: 3m}]
             """;
 
     private static final String PARAMETERS_EXAMPLE = """

@@ -6,11 +6,15 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.TestVocabulary;
+import io.quorumwatch.config.WebConfig;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class ConfigWarningTest {
 
@@ -54,6 +58,33 @@ class ConfigWarningTest {
         assertThat(ConfigWarning.of(config, NOW, 45 * MEGABYTE))
                 .extracting(ConfigWarning::text)
                 .containsExactly("the heap has room for 0 members, and there are 2; start Java with -Xmx71m");
+    }
+
+    @Test
+    void warnsOfMoreMembersThanTheLimit() throws InvalidConfigException {
+        AgentConfig config = config("""
+                        agent: {max-members: 1}
+                        clusters: [{name: kv, profile: etcd, members: ["127.0.0.1:2379", "127.0.0.1:2380"]}]
+                        """);
+
+        assertThat(ConfigWarning.of(config, NOW, 1024 * MEGABYTE))
+                .extracting(ConfigWarning::text)
+                .containsExactly(
+                        "there are 2 members, and the limit is 1; the clusters that do not fit will not be monitored");
+    }
+
+    @Test
+    void warnsOfAcknowledgingUsersWhoCannotLogIn(@TempDir Path directory) throws Exception {
+        AgentConfig config = config("""
+                        http: {web-config-file: '%s', acknowledge-users: [ops]}
+                        clusters: [{name: kv, profile: etcd, members: ["127.0.0.1:2379"]}]
+                        """.formatted(Files.createFile(directory.resolve("web.yaml"))));
+
+        assertThat(ConfigWarning.ofLogins(config, WebConfig.OPEN))
+                .extracting(ConfigWarning::key)
+                .containsExactly("http.acknowledge-users");
+        assertThat(ConfigWarning.ofLogins(config, new WebConfig(null, Map.of("ops", "hash"))))
+                .isEmpty();
     }
 
     @Test
