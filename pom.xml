@@ -630,6 +630,8 @@
                     <Multi-Release>true</Multi-Release>
                     <!-- Java 24 and later would print a warning about the crypto provider into the JSON log. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                    <!-- Java 26 and later would do the same when DecoratedResolvers replaces Vert.x's resolver. -->
+                    <Enable-Final-Field-Mutation>ALL-UNNAMED</Enable-Final-Field-Mutation>
                   </manifestEntries>
                 </transformer>
               </transformers>

@@ -8,13 +8,18 @@ import io.netty.util.concurrent.Promise;
 import io.vertx.core.Future;
 import io.vertx.core.internal.resolver.NameResolver;
 import java.lang.reflect.Field;
+import java.lang.reflect.InaccessibleObjectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Passes every lookup of a Vert.x resolver through a decorator. */
 final class DecoratedResolvers extends AddressResolverGroup<InetSocketAddress> {
+
+    private static final Logger logger = LoggerFactory.getLogger(DecoratedResolvers.class);
 
     private final AddressResolverGroup<InetSocketAddress> original;
     private final UnaryOperator<HostLookup> decorator;
@@ -24,14 +29,20 @@ final class DecoratedResolvers extends AddressResolverGroup<InetSocketAddress> {
         this.decorator = decorator;
     }
 
-    /** Vert.x has no extension point for the resolver that all its clients share, so this replaces a private field. */
+    /**
+     * Vert.x has no extension point for the resolver that all its clients share, so this replaces a final field. If the JVM denies that, the
+     * resolver stays as it is.
+     */
     static void install(NameResolver resolver, UnaryOperator<HostLookup> decorator) {
         try {
             Field group = NameResolver.class.getDeclaredField("resolverGroup");
             group.setAccessible(true);
             group.set(resolver, new DecoratedResolvers(resolver.nettyAddressResolverGroup(), decorator));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot extend the name resolver of Vert.x", e);
+        } catch (ReflectiveOperationException | InaccessibleObjectException e) {
+            logger.atWarn()
+                    .addKeyValue("error", e.toString())
+                    .addKeyValue("effect", "names that only the system's resolver knows are not found")
+                    .log("resolver_fallback_unavailable");
         }
     }
 
