@@ -3,6 +3,7 @@ package io.quorumwatch.generate;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.profile.definition.Profile;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,11 +43,7 @@ public final class Dashboard {
     private static List<Map<String, Object>> panels(Scope scope) {
         boolean collapsed = !scope.isConfigured();
         DashboardLayout layout = new DashboardLayout();
-        layout.addRow(
-                "All clusters",
-                null,
-                false,
-                suited(PANELS.overview().stream(), scope.profiles()).toList());
+        layout.addRow("All clusters", null, false, overview(scope.profiles()));
         for (Profile profile : scope.profiles()) {
             String variable = variable(profile, scope);
             List<Panel> panels =
@@ -58,6 +55,13 @@ public final class Dashboard {
         }
         layout.addRow("Agent", null, false, PANELS.agent());
         return layout.json();
+    }
+
+    /** The panels that have data for every system come first, so that the first screen is empty for nobody. */
+    private static List<Panel> overview(List<Profile> profiles) {
+        return suited(PANELS.overview().stream(), profiles)
+                .sorted(Comparator.comparing(panel -> !profiles.stream().allMatch(panel::suits)))
+                .toList();
     }
 
     /** Returns the titles of the panels that show a concern for any of the profiles. */

@@ -4,6 +4,7 @@
 # $watched is the selected cluster, which Grafana expands to a regular expression.
 
 # All clusters. Where several agents watch a cluster, these show the worst trusted value.
+# Those that suit only some of the dashboard's profiles move to the end.
 overview:
   - title: Round rate by instance
     concern: ROUND
@@ -62,19 +63,6 @@ overview:
           topk by (watched, condition) (1, max by (watched, condition, severity) trusted<4 *
           quorumwatch_condition_firing{severity='critical'} or 3 * quorumwatch_condition_firing{severity='page'} or 2 *
           quorumwatch_condition_firing{severity='warning'} or quorumwatch_condition_firing> > 0)
-  # These two read the availability rules, because 30 days of raw samples are too many for each refresh.
-  - title: Availability over 30 days
-    style: values
-    unit: percentunit
-    empty: Needs the generated rules
-    queries:
-      - expr: quorumwatch:availability:ratio30d
-  - title: Time in each state over 30 days
-    style: values
-    unit: s
-    empty: Needs the generated rules
-    queries:
-      - expr: quorumwatch:service_seconds:increase30d
   - title: Share of time serving
     style: lines
     unit: percentunit
@@ -111,6 +99,19 @@ overview:
     queries:
       - expr: min by (watched) trusted<quorumwatch_failure_tolerance>
         legend: "{{watched}}"
+  # These two read the availability rules, because 30 days of raw samples are too many for each refresh.
+  - title: Availability over 30 days
+    style: values
+    unit: percentunit
+    empty: Needs the generated rules
+    queries:
+      - expr: quorumwatch:availability:ratio30d
+  - title: Time in each state over 30 days
+    style: values
+    unit: s
+    empty: Needs the generated rules
+    queries:
+      - expr: quorumwatch:service_seconds:increase30d
 
 # One cluster: its members, its workload (rounds, node components or messages), then consensus and storage.
 cluster:

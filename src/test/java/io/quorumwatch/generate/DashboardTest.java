@@ -4,12 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.health.MemberState;
+import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -75,8 +80,22 @@ class DashboardTest {
     }
 
     @Test
-    void theRoundRateAndTheLeaderGridOfAllInstancesComeFirst() {
-        List<JsonNode> first = dashboard.findParents("targets").subList(0, 2);
+    void thePanelsThatSuitEverySystemComeFirst() {
+        assertThat(dashboard.findParents("targets").subList(0, 4))
+                .extracting(panel -> panel.path("title").asText())
+                .containsExactly(
+                        "Health", "Firing conditions", "Share of time serving", "Clusters with an open incident");
+    }
+
+    @Test
+    void forZipnetTheRoundRateAndTheLeaderGridOfAllInstancesComeFirst(@TempDir Path directory) throws IOException {
+        AgentConfig zipnet = TestClusters.loadAll(Files.writeString(
+                directory.resolve("zipnet.yaml"),
+                "clusters: [{name: acme, profile: zipnet, members: ['127.0.0.1:9000']}]"));
+        List<JsonNode> first = new ObjectMapper()
+                .readTree(Dashboard.json(Scope.of(zipnet)))
+                .findParents("targets")
+                .subList(0, 2);
         assertThat(first)
                 .extracting(panel -> panel.path("title").asText())
                 .containsExactly("Round rate by instance", "Leader grid");
