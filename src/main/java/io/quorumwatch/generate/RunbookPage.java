@@ -1,10 +1,8 @@
 package io.quorumwatch.generate;
 
 import io.quorumwatch.catalogue.Availability;
-import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.diagnosis.CauseGuide;
 import io.quorumwatch.profile.Profiles;
 import java.util.ArrayList;
@@ -48,9 +46,7 @@ public final class RunbookPage {
     static Map<String, List<RuleSet>> byCause(Scope scope) {
         Map<String, List<RuleSet>> users = new TreeMap<>();
         for (RuleSet rules : scope.ruleSets()) {
-            rules.conditions().stream()
-                    .flatMap(condition -> causesOf(condition, rules).stream())
-                    .distinct()
+            CauseGuide.causes(rules.plan())
                     .forEach(key -> users.computeIfAbsent(key, unused -> new ArrayList<>())
                             .add(rules));
         }
@@ -85,9 +81,7 @@ public final class RunbookPage {
                         : "\nThresholds are the defaults for three members. Generate with `--config` to see your own.\n");
         Map<String, List<RuleSet>> conditions = scope.byCondition();
         Map<String, List<RuleSet>> causes = byCause(scope);
-        page.append("\n## Conditions\n\n")
-                .append(links(List.copyOf(conditions.keySet()), ""))
-                .append('\n');
+        page.append("\n## Conditions\n\n").append(links(conditions.keySet())).append('\n');
         conditions.forEach((key, users) -> condition(key, users, scope));
         page.append("\n## Monitoring failures\n");
         for (Alert alert : Alert.unwatched()) {
@@ -145,7 +139,6 @@ public final class RunbookPage {
                 "Dashboard",
                 users,
                 rules -> String.join(", ", Dashboard.titles(rules.spec(key).concern(), scope.profilesOf(rules))));
-        item("Possible causes", users, rules -> links(causesOf(key, rules), "cause-"));
         items(
                 "Next step",
                 users,
@@ -218,19 +211,6 @@ public final class RunbookPage {
         page.append("\n### ").append(text).append("\n\n");
     }
 
-    private static List<String> causesOf(String condition, RuleSet rules) {
-        return runbook(rules).causes().stream()
-                .filter(cause ->
-                        cause.explains().contains(condition) || cause.when().contains(condition))
-                .filter(cause ->
-                        cause.when().isEmpty() || rules.conditions().stream().anyMatch(cause.when()::contains))
-                .map(CauseSpec::key)
-                .filter(key -> !key.equals(Cause.LINK_ONE_WAY)
-                        || rules.plan().catalogue().has("directed-links")
-                        || rules.plan().catalogue().topology() == Topology.LEADER)
-                .toList();
-    }
-
     /** Whether steps belong to no particular condition, like those for an unknown cause. */
     private static boolean isGeneral(@Nullable CauseSpec cause) {
         return cause == null || (cause.explains().isEmpty() && cause.when().isEmpty());
@@ -240,9 +220,7 @@ public final class RunbookPage {
         return Runbook.of(rules.plan().catalogue());
     }
 
-    private static String links(List<String> keys, String anchorPrefix) {
-        return keys.stream()
-                .map(key -> "[" + key + "](#" + anchorPrefix + key + ")")
-                .collect(Collectors.joining(", "));
+    private static String links(Set<String> keys) {
+        return keys.stream().map(key -> "[" + key + "](#" + key + ")").collect(Collectors.joining(", "));
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.ClusterConfig;
@@ -39,9 +40,11 @@ public record ClusterContext(
     public static final String INCIDENT_URL = "incident_url";
     public static final String RUNBOOK_URL = "runbook_url";
 
+    private static final String RUNBOOK_PATH = "/runbook/";
+
     static ClusterContext of(
             String alias, String cluster, @Nullable WatchPlan plan, @Nullable String baseUrl, @Nullable URI runbook) {
-        String served = baseUrl == null ? null : baseUrl + "/runbook/" + encode(cluster);
+        String served = baseUrl == null ? null : baseUrl + RUNBOOK_PATH + encode(cluster);
         Map<String, String> labels =
                 plan == null ? Map.of() : plan.cluster().options().labels();
         return new ClusterContext(
@@ -93,7 +96,7 @@ public record ClusterContext(
         return shared.with(labels);
     }
 
-    /** Returns the available links to the incident and to the condition's runbook section, by annotation name. */
+    /** Returns the available links to the incident and to the runbook's section with its step, by annotation name. */
     public Map<String, String> links(Incident incident, @Nullable IncidentCondition condition) {
         Map<String, String> links = new TreeMap<>();
         if (baseUrl != null) {
@@ -101,9 +104,18 @@ public record ClusterContext(
             links.put(INCIDENT_URL, baseUrl + (own ? "/health/agent" : "/#/incidents/" + encode(incident.id())));
         }
         if (runbookUrl != null && condition != null) {
-            links.put(RUNBOOK_URL, runbookUrl + "#" + encode(condition.condition()));
+            links.put(RUNBOOK_URL, runbookUrl + "#" + encode(anchor(incident, condition)));
         }
         return links;
+    }
+
+    /** The agent's own runbook has a section for each cause. One that the user keeps may only have those of the conditions. */
+    private String anchor(Incident incident, IncidentCondition condition) {
+        Situation leading = Situation.of(incident).get(0);
+        boolean served = baseUrl != null && runbookUrl != null && runbookUrl.startsWith(baseUrl + RUNBOOK_PATH);
+        return served && leading.proven() && conditions.hasRunbookSection(leading.cause())
+                ? "cause-" + leading.cause()
+                : condition.condition();
     }
 
     private static String encode(String segment) {

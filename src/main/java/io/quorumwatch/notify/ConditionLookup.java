@@ -10,6 +10,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.incident.diagnosis.CauseGuide;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
 import java.util.function.Function;
@@ -44,6 +45,11 @@ public record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
     boolean mayFollowFromStop(IncidentCondition condition) {
         CauseSpec stopped = plan == null ? null : Runbook.of(plan.catalogue()).cause(Cause.MEMBER_STOPPED);
         return stopped != null && stopped.explains().contains(condition.condition());
+    }
+
+    /** Whether the generated runbook lists the cause, which it does if an enabled condition can lead to it. */
+    boolean hasRunbookSection(String cause) {
+        return plan != null && CauseGuide.causes(plan).contains(cause);
     }
 
     /** Whether the step could have been rendered from a remedy that can lose data. */

@@ -162,8 +162,8 @@ class FirstAlertIT {
             browser.awaitText("main", alert.at("/annotations/incident").asText(), "etcd-2 has stopped", "Next step");
             URI runbook = URI.create(alert.at("/annotations/runbook_url").asText());
             browser.open(runbook);
-            browser.awaitText(":target", runbook.getFragment());
-            browser.awaitText(":target + ul", "First step");
+            browser.awaitText(":target", "Cause: member-stopped");
+            browser.awaitText(":target + ul", "Next step", "is not running");
         }
     }
 }

@@ -1,7 +1,9 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Texts;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
@@ -13,6 +15,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -47,6 +50,19 @@ public final class CauseGuide {
             }
         });
         return steps;
+    }
+
+    /** The keys of the causes that can account for an enabled condition. */
+    public static List<String> causes(WatchPlan plan) {
+        Set<String> enabled = plan.enabled().stream().map(ConditionSpec::key).collect(Collectors.toSet());
+        boolean directed =
+                plan.catalogue().has("directed-links") || plan.catalogue().topology() == Topology.LEADER;
+        return Runbook.of(plan.catalogue()).causes().stream()
+                .filter(cause ->
+                        !Collections.disjoint(enabled, cause.when().isEmpty() ? cause.explains() : cause.when()))
+                .map(CauseSpec::key)
+                .filter(key -> directed || !key.equals(Cause.LINK_ONE_WAY))
+                .toList();
     }
 
     /** The keys of the remedies for a condition: its own, or else those of the causes that it proves. */

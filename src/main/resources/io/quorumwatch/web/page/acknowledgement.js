@@ -28,12 +28,15 @@ export function acknowledgedNotice(acknowledgement, now) {
 }
 
 /**
- * One button serves both directions, so that it keeps the focus when the dialog closes.
+ * One button serves both directions, so that it keeps the focus when the dialog closes. It is absent if this reader cannot use it.
  * @param {Incident} incident @param {boolean} writable @param {Login} login
  */
 export function acknowledgeButton({ id, acknowledgement: given }, writable, login) {
   const [action, title] = given ? ['unacknowledge', 'Undo acknowledgement'] : ['acknowledge', 'Acknowledge'];
   const byLogin = login.may_acknowledge;
+  if (!writable && !byLogin) {
+    return nothing;
+  }
   const fields = html`
     <p>${given ? 'Reminders will resume.' : 'This stops reminders until the incident gets worse. Updates and a new outage are still sent.'}</p>
     ${byLogin
@@ -50,5 +53,5 @@ export function acknowledgeButton({ id, acknowledgement: given }, writable, logi
     };
     return request(`api/v1/incidents/${encodeURIComponent(id)}/${action}`, 'POST', { token, body });
   };
-  return html`<button class="aside ${given ? '' : 'primary'}" name=${action} @click=${() => openDialog(title, fields, writable || byLogin, write, !byLogin)}>${title}</button>`;
+  return html`<button class="aside ${given ? '' : 'primary'}" name=${action} @click=${() => openDialog(title, fields, true, write, !byLogin)}>${title}</button>`;
 }

@@ -17,12 +17,17 @@ export function findingText(findings) {
 /** @param {Finding} a @param {Finding} b */
 const worstFirst = (a, b) => severityRank(b.severity) - severityRank(a.severity) || a.since.localeCompare(b.since);
 
+/** @param {Cluster} cluster */
+const isDown = (cluster) => cluster.quorum_lost || Boolean(cluster.incident?.down_since);
+
 /** @param {Cluster} cluster @param {number} now */
 export function conditions(cluster, now) {
+  // During its recovery period, this warning would contradict the outage that it warned of.
+  const findings = cluster.findings.filter(({ condition }) => condition !== 'quorum-margin' || !isDown(cluster));
   /** @param {Verdict['state']} state */
   const groups = (state) =>
     groupBy(
-      cluster.findings.filter((finding) => finding.state === state).sort(worstFirst),
+      findings.filter((finding) => finding.state === state).sort(worstFirst),
       ({ summary, severity, reason }) => [summary, severity, reason],
     );
   const active = [...groups('firing'), ...groups('pending')];
