@@ -5,6 +5,10 @@
   </formats>
   <files>
     <file>
+      <source>src/dist/README.md</source>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>src/dist/bin/quorumwatch</source>
       <outputDirectory>bin</outputDirectory>
       <fileMode>0755</fileMode>
@@ -24,9 +28,16 @@
     <fileSet>
       <includes>
         <include>LICENSE</include>
-        <include>README.md</include>
         <include>conf/**</include>
         <include>src/docs/**</include>
+        <!-- What the manual links to. PackagesIT follows every link. -->
+        <include>pom.xml</include>
+        <include>scripts/kubernetes-node</include>
+        <include>src/it/host/src/**</include>
+        <include>src/main/**</include>
+        <include>src/test/java/io/quorumwatch/example/**</include>
+        <include>src/test/java/io/quorumwatch/web/CoreAloneVertxTest.java</include>
+        <include>src/test/rust/zipnet-sim/src/main.rs</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

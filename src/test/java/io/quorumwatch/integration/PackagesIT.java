@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,8 @@ class PackagesIT {
 
     /** A line of THIRD-PARTY.txt: the licences with the library's name, and its artifact. */
     private static final Pattern LIBRARY = Pattern.compile("(.*) \\([\\w.-]+:([\\w.-]+):");
+
+    private static final Pattern RELATIVE_LINK = Pattern.compile("]\\(([\\w./+-]+)(?:#[\\w-]+)?\\)");
 
     private Path directory;
 
@@ -52,6 +55,23 @@ class PackagesIT {
         assertThat(directory.toFile().list()).containsExactly(name);
         assertServes(directory.resolve(name + "/bin/quorumwatch"));
         assertNotices(directory.resolve(name + "/licenses"));
+        assertThat(directory.resolve(name + "/README.md")).content().doesNotContain("scripts/");
+        assertLinksResolve(directory.resolve(name));
+    }
+
+    private static void assertLinksResolve(Path root) throws IOException {
+        List<Path> targets = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(root)) {
+            for (Path page : files.filter(
+                            file -> file.toString().endsWith(".md") && !file.startsWith(root.resolve("licenses")))
+                    .toList()) {
+                RELATIVE_LINK
+                        .matcher(Files.readString(page))
+                        .results()
+                        .forEach(link -> targets.add(page.resolveSibling(link.group(1))));
+            }
+        }
+        assertThat(targets).isNotEmpty().filteredOn(Files::notExists).isEmpty();
     }
 
     @Test
