@@ -42,7 +42,9 @@ record Holds(
         boolean pages = page != null && !condition.loudest().pages();
         Severity loudest = pages ? Severity.PAGE : condition.loudest();
         Duration first = new Timing(warning, page, loudest, Timing.LEAST_CALM).first();
-        return new Timing(warning, page, loudest, clear != null ? clear : longer(first, Timing.LEAST_CALM));
+        // A member that is back must not block restarts for as long as its absence was tolerated.
+        Duration recovery = condition == Condition.MEMBER_DOWN ? Timing.LEAST_CALM : longer(first, Timing.LEAST_CALM);
+        return new Timing(warning, page, loudest, clear != null ? clear : recovery);
     }
 
     private static Duration longer(Duration one, Duration other) {

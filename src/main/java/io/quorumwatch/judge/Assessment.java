@@ -193,6 +193,11 @@ record Assessment(
             return;
         }
         ConditionTimeline timeline = timelines.named(condition, subject, timing, now);
+        if (condition == Condition.MEMBER_DOWN && !timing.first().isZero()) {
+            // Its recovery period is short, so a member that keeps failing could otherwise hide behind the pending
+            // period.
+            timeline.warnOfRelapsesWithin(view.plan().flapPeriod());
+        }
         VerdictState previous = timeline.state();
         boolean wanted = finding.test(timeline) || output == Output.ALL;
         if (wanted || output == Output.CHANGES_AND_NEW_EVIDENCE) {

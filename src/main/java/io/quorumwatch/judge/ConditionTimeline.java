@@ -72,6 +72,11 @@ final class ConditionTimeline {
     /** Whether it has fired and not been ok since. Unlike {@link #fired}, this outlasts a hand-over to another condition. */
     private boolean unresolved;
 
+    /** For how long after a recovery it fires again without a pending period. */
+    private Duration relapsePeriod = Duration.ZERO;
+
+    private Instant relapsesUntil = Instant.MIN;
+
     /** Where its inputs came from when it was last true. */
     private @Nullable InputSource source;
 
@@ -147,6 +152,9 @@ final class ConditionTimeline {
         }
         endHiding(now);
         Severity level = level(now, trueSince.plus(hiddenFor), atMost, doubt);
+        if (level == null && trueSince.isBefore(relapsesUntil)) {
+            level = Severity.WARNING;
+        }
         if (fired && (level == null || (level.compareTo(severity) < 0 && !condition.growsQuieter()))) {
             level = severity;
         }
@@ -169,6 +177,7 @@ final class ConditionTimeline {
                         ? isRecovering() != wasRecovering
                         : become(VerdictState.UNKNOWN, severity, UnknownReason.NOT_LOOKED_YET.word(), now);
             }
+            relapsesUntil = relapsePeriod.isZero() ? Instant.MIN : now.plus(relapsePeriod);
         }
         forgetResuming();
         fired = false;
@@ -218,6 +227,13 @@ final class ConditionTimeline {
     /** Sets whether a new warning stays pending. That delays no page, and ends nothing that has fired. */
     void deferWarning(boolean deferred) {
         warningDeferred = deferred;
+    }
+
+    /** Lets the condition warn at once if it returns within this time of a recovery. */
+    void warnOfRelapsesWithin(Duration period) {
+        if (!relapsePeriod.equals(period)) {
+            relapsePeriod = period;
+        }
     }
 
     /** Records where the inputs of a true condition come from. */
