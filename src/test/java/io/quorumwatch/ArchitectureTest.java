@@ -188,6 +188,7 @@ class ArchitectureTest {
         Set<String> internal = Set.of(
                 "AlertLabels",
                 "AllowedHosts",
+                "Cadence",
                 "Deadline",
                 "Declarations",
                 "ErrorTrace",

@@ -1,5 +1,6 @@
 package io.quorumwatch.catalogue;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
  * @param parameterDefaults the defaults that are single values, as they are written
  * @param pathSegments the segments of every path that the profile requests
  * @param loopbackCorrection see {@link RestartPolicy#loopbackCorrection}
+ * @param interval the default of {@code poll-every}
  */
 public record Declarations(
         List<String> diagnoses,
@@ -23,7 +25,11 @@ public record Declarations(
         Map<String, String> parameterDefaults,
         Set<String> pathSegments,
         String loopbackCorrection,
-        LinkSource links) {
+        LinkSource links,
+        Duration interval) {
+
+    /** The scrape interval of a profile that gives none. */
+    public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(1);
 
     /** Parses them on first use, which must follow the profile's validation. */
     public static Declarations of(Catalogue catalogue) {
@@ -43,7 +49,10 @@ public record Declarations(
                         .flatMap(advice ->
                                 Stream.ofNullable(advice.get("loopback-address").optionalText()))
                         .reduce("", (inherited, own) -> own),
-                readLinks(files, catalogue.topology()));
+                readLinks(files, catalogue.topology()),
+                sections(files, "poll-every")
+                        .flatMap(interval -> Stream.ofNullable(interval.optionalDuration()))
+                        .reduce(DEFAULT_INTERVAL, (inherited, own) -> own));
     }
 
     private static Map<String, String> readDefaults(List<ProfileNode> files) {

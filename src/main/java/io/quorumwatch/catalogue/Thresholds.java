@@ -2,6 +2,7 @@ package io.quorumwatch.catalogue;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ThresholdOverride;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
@@ -60,22 +61,35 @@ record Thresholds(
         return timings.get(condition.key());
     }
 
+    /** The pending period of {@code leader-absent} whatever the interval; zero if it is disabled. */
+    Duration electionTime(ClusterConfig cluster, ClusterTerms terms) {
+        Condition absent = Condition.LEADER_ABSENT;
+        return timing(absent) == null
+                ? Duration.ZERO
+                : written(absent, terms, catalogue, cluster.thresholds().get(absent.key()))
+                        .first();
+    }
+
     private static Timing timing(
+            ConditionSpec condition, ClusterTerms terms, Catalogue catalogue, @Nullable ThresholdOverride configured) {
+        Timing timing = written(condition, terms, catalogue, configured);
+        // Configured periods apply as written, and commit-frozen already compares two scrapes.
+        boolean exact = configured != null || condition == Condition.COMMIT_FROZEN;
+        return exact ? timing : timing.confirmedBy(terms.pollEvery());
+    }
+
+    private static Timing written(
             ConditionSpec condition, ClusterTerms terms, Catalogue catalogue, @Nullable ThresholdOverride configured) {
         Holds holds = Holds.of(condition, terms);
         // A leader that another store elects serves without its followers, so a detached or slow one is no worse than a
-        // stopped
-        // one.
+        // stopped one.
         if (catalogue.topology() == Topology.EXTERNAL && FOLLOWER_FAULTS.contains(condition)) {
             holds = new Holds(holds.warning(), null, null);
         }
         ThresholdOverride profile = catalogue.thresholds().get(condition.key());
         holds = profile == null ? holds : holds.with(profile);
         holds = configured == null ? holds : holds.with(configured);
-        Timing timing = holds.timing(condition);
-        // Configured periods apply as written, and commit-frozen already compares two scrapes.
-        boolean exact = configured != null || condition == Condition.COMMIT_FROZEN;
-        return exact ? timing : timing.confirmedBy(terms.pollEvery());
+        return holds.timing(condition);
     }
 
     double limit(Limit limit) {

@@ -54,6 +54,7 @@ public final class WatchPlan {
     private final Thresholds thresholds;
     private final Set<ConditionSpec> judged;
     private final Duration staleAfter;
+    private final Cadence cadence;
     private final ServiceNeeds serviceNeeds;
 
     private final boolean hasApi;
@@ -77,6 +78,7 @@ public final class WatchPlan {
         this.thresholds = thresholds;
         this.judged = Collections.unmodifiableSet(judged);
         this.staleAfter = staleAfter(terms.pollEvery());
+        this.cadence = Cadence.of(terms.pollEvery(), thresholds.catalogue(), thresholds.electionTime(cluster, terms));
         this.serviceNeeds = resolveServiceNeeds();
     }
 
@@ -428,6 +430,11 @@ public final class WatchPlan {
         return staleAfter;
     }
 
+    /** Internal: the scrape interval beside the profile's default. */
+    public Cadence cadence() {
+        return cadence;
+    }
+
     /** A condition that returns within this time is flapping, and keeps firing until it has been absent for as long. */
     public Duration flapPeriod() {
         return Duration.ofMillis(Math.round(1000 * limit(Limit.FLAP_SECONDS)));
@@ -444,7 +451,7 @@ public final class WatchPlan {
         return staleAfter.plus(terms.pollEvery());
     }
 
-    private static Duration staleAfter(Duration pollEvery) {
+    static Duration staleAfter(Duration pollEvery) {
         Duration periods = pollEvery.multipliedBy(STALE_PERIODS);
         return periods.compareTo(LEAST_STALE) > 0 ? periods : LEAST_STALE;
     }

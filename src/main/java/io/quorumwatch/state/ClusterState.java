@@ -273,6 +273,11 @@ public final class ClusterState {
         return service.at(now, serviceValidity());
     }
 
+    /** Whether the cluster fails by a single round of scrapes, and the next one may show that it was back within an election's time. */
+    public boolean failsProvisionally() {
+        return service.provisional();
+    }
+
     /** When the cluster served, was down or could not be seen. */
     public ServiceTimeline timeline() {
         return service.recorder().timeline();

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.Cadence;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
@@ -58,6 +59,12 @@ public final class ObservedMember {
 
         static final Successes NONE = new Successes(
                 null, null, Instant.MIN, Lifecycle.NONE, Participation.NONE, AddressHistory.NONE, Instant.MIN, null);
+
+        Successes staleFrom(Instant time) {
+            return time.isBefore(staleAt)
+                    ? new Successes(last, previous, time, lifecycle, participation, address, roundAfter, startIdleSince)
+                    : this;
+        }
     }
 
     ObservedMember(MemberConfig config) {
@@ -98,7 +105,9 @@ public final class ObservedMember {
             return new ObservedMember(
                     config,
                     reading,
-                    successes,
+                    isConfirmedFailure(reading, before.plan().cadence())
+                            ? successes.staleFrom(reading.answeredAt())
+                            : successes,
                     connectivity.with(reading),
                     checked,
                     failures + (reading.extra() ? 0 : 1));
@@ -129,6 +138,17 @@ public final class ObservedMember {
                 connectivity.with(usable),
                 checked,
                 0);
+    }
+
+    /** Whether scrapes have now failed for as long as a reading lasts at the usual interval. */
+    private boolean isConfirmedFailure(MemberReading failed, Cadence cadence) {
+        Instant since = failingSince();
+        return cadence.isSlow() && since != null && !failed.askedAt().isBefore(since.plus(cadence.usuallyStaleAfter()));
+    }
+
+    /** Whether it has committed entries or finalized rounds between its last two successful scrapes. */
+    public boolean advanced() {
+        return up() && (increase(Signal.COMMIT_INDEX) > 0 || increase(Signal.ROUNDS_FINALIZED) > 0);
     }
 
     /** Whether both scrapes succeeded, and show the same process in the same role with the same links, closing no new connection. */

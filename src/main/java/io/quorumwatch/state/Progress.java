@@ -11,7 +11,7 @@ import java.time.Instant;
  * @param targetAt when the target was set
  * @param index the member's index
  * @param movedAt when the index last changed, or nothing was waiting
- * @param late whether the member missed a deadline, and has not reached a target in half the time since
+ * @param late whether the member missed a deadline, and has not reached a target promptly since
  */
 record Progress(double target, Instant targetAt, double index, Instant movedAt, boolean late) {
 
@@ -24,8 +24,9 @@ record Progress(double target, Instant targetAt, double index, Instant movedAt, 
      * Returns the progress after a scrape.
      *
      * @param wanted the newest entry that the member should have
+     * @param prompt how soon a late member must reach a target to have caught up
      */
-    Progress with(double current, double wanted, Instant at, Duration deadline) {
+    Progress with(double current, double wanted, Instant at, Duration deadline, Duration prompt) {
         if (!(current < wanted)) {
             return NONE;
         }
@@ -33,7 +34,7 @@ record Progress(double target, Instant targetAt, double index, Instant movedAt, 
             return new Progress(wanted, at, current, at, late);
         }
         if (current >= target) {
-            return new Progress(wanted, at, current, at, late && at.isAfter(targetAt.plus(deadline.dividedBy(2))));
+            return new Progress(wanted, at, current, at, late && at.isAfter(targetAt.plus(prompt)));
         }
         return new Progress(
                 Math.min(target, wanted),

@@ -80,8 +80,7 @@ final class ServiceEvidence {
     }
 
     private Proof proofThrough(ObservedMember member) {
-        boolean advances = member.up()
-                && (member.increase(Signal.COMMIT_INDEX) > 0 || member.increase(Signal.ROUNDS_FINALIZED) > 0);
+        boolean advances = member.advanced();
         boolean active = advances || member.passesConsensusCheck();
         if (!hasQuorum(member) || (!active && ReportedPeers.lacksContact(cluster, member, now))) {
             return Proof.NONE;
@@ -311,7 +310,7 @@ final class ServiceEvidence {
                 && history(member).isAttached();
     }
 
-    private List<ObservedMember> members() {
+    List<ObservedMember> members() {
         return cluster.members().stream().filter(this::servesClients).toList();
     }
 

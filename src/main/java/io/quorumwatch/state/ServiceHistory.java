@@ -12,15 +12,21 @@ import org.jspecify.annotations.Nullable;
  * Derives a cluster's {@link Service} and its timeline from its readings. Immutable.
  *
  * <p>A cluster stops being ready when proof has been missing for longer than an election takes, or as soon as no member serves. Only proof
- * makes it ready again.
+ * makes it ready again. With a long interval, a stopped majority also ends its readiness, but pages only once a later scrape confirms it.
  *
  * @param readAt the time of the latest reading; null at first and after a jump of the clock
  * @param resumedAt the first reading after the agent started or was paused; null once there has been proof since
+ * @param provisional whether it fails only because a majority was found stopped, and the election allowance has not passed yet
  */
 record ServiceHistory(
-        Service service, @Nullable Instant readAt, @Nullable Instant resumedAt, TimelineRecorder recorder) {
+        Service service,
+        @Nullable Instant readAt,
+        @Nullable Instant resumedAt,
+        boolean provisional,
+        TimelineRecorder recorder) {
 
-    static final ServiceHistory NONE = new ServiceHistory(Service.NOT_SCRAPED, null, null, TimelineRecorder.NONE);
+    static final ServiceHistory NONE =
+            new ServiceHistory(Service.NOT_SCRAPED, null, null, false, TimelineRecorder.NONE);
 
     /** Returns the history after the latest reading, which the cluster state already contains. */
     ServiceHistory with(ClusterState cluster, Instant now) {
@@ -33,7 +39,7 @@ record ServiceHistory(
         boolean outdated = readAt != null
                 && now.isAfter(readAt.plus(cluster.serviceValidity()).plus(Service.MAX_PAUSE));
         Service kept = service.serves() ? new Service(Reason.UNCONFIRMED, now) : service;
-        return new ServiceHistory(outdated ? Service.NOT_SCRAPED : kept, readAt, now, recorder.withGap(now));
+        return new ServiceHistory(outdated ? Service.NOT_SCRAPED : kept, readAt, now, false, recorder.withGap(now));
     }
 
     private ServiceHistory read(ClusterState cluster, Instant now) {
@@ -43,23 +49,32 @@ record ServiceHistory(
                 || (cluster.findings().roundProvesService(cluster, now) && showsTooLittle(cluster, evidence))) {
             Service proven = service.serves() ? service : new Service(null, now);
             return new ServiceHistory(
-                    proven, now, null, recorder.with(cluster, Evidence.SERVES, service.reason(), now));
+                    proven, now, null, false, recorder.with(cluster, Evidence.SERVES, service.reason(), now));
         }
-        boolean restarts = service.serves() || (service.ready() && proof == Proof.HEARSAY);
+        SlowScrapes slow = new SlowScrapes(cluster, evidence.members(), now);
+        boolean tolerated = service.ready() || provisional;
+        boolean restarts = service.serves()
+                || (service.ready() && proof == Proof.HEARSAY)
+                || (tolerated && slow.renewAllowance(recorder.timeline()));
         Instant since = restarts ? now : Objects.requireNonNullElse(service.since(), now);
-        boolean allowed = service.ready() && now.isBefore(since.plus(evidence.allowance()));
+        boolean allowed = tolerated && !slow.outlast(since, evidence.allowance());
         if (isSettling(cluster, evidence, since, now)) {
             boolean expired = service.ready()
                     && !allowed
                     && !now.isBefore(since.plus(cluster.plan().tellsAfter()));
             Service kept = new Service(expired ? Reason.STALE : service.reason(), since);
             return new ServiceHistory(
-                    kept, now, resumedAt, recorder.with(cluster, Evidence.UNDECIDED, kept.reason(), now));
+                    kept,
+                    now,
+                    resumedAt,
+                    provisional && allowed,
+                    recorder.with(cluster, Evidence.UNDECIDED, kept.reason(), now));
         }
-        Service next =
-                new Service(allowed && evidence.anyMemberServes() ? Reason.UNCONFIRMED : evidence.reason(), since);
+        boolean withinAllowance = allowed && (evidence.anyMemberServes() || slow.mayShowService());
+        boolean early = withinAllowance && (provisional || slow.leaveMajorityStopped(since));
+        Service next = new Service(withinAllowance && !early ? Reason.UNCONFIRMED : evidence.reason(), since);
         Evidence shown = withoutAllowance(cluster, next, evidence, proof);
-        return new ServiceHistory(next, now, resumedAt, recorder.with(cluster, shown, next.reason(), now));
+        return new ServiceHistory(next, now, resumedAt, early, recorder.with(cluster, shown, next.reason(), now));
     }
 
     /**
@@ -120,6 +135,7 @@ record ServiceHistory(
                 new Service(service.ready() ? Reason.UNCONFIRMED : service.reason(), null),
                 null,
                 null,
+                false,
                 TimelineRecorder.continuing(recorder.timeline().afterClockJump()));
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Cadence;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -10,7 +11,9 @@ import io.quorumwatch.state.Serving.Reason;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -97,18 +100,23 @@ record ServingHistory(
     }
 
     private ServingHistory scraped(ClusterState cluster, ObservedMember member, Symptoms symptoms, Instant now) {
-        Duration deadline = deadline(cluster.plan());
         MemberStatus.Connection probe = member.status().connection();
         boolean failsProbe = symptoms.failsProbe();
-        Tenure led = tenure.with(member, now);
+        boolean served = SlowScrapes.showService(cluster, member);
+        Tenure led = tenure.with(member, served, now);
         boolean detached =
                 symptoms.isDetached() || (led.isOnProbation() && cluster.plan().needsLeader());
         ServingHistory observed = new ServingHistory(
                 serving,
                 stability,
-                progress.with(symptoms.index(), symptoms.wantedIndex(), now, deadline),
+                progress.with(
+                        symptoms.index(),
+                        symptoms.wantedIndex(),
+                        now,
+                        deadline(cluster.plan()),
+                        prompt(cluster.plan())),
                 led,
-                Instants.since(detachedSince, detached, now),
+                Instants.since(served ? null : detachedSince, detached, now),
                 Instants.since(
                         unhealthySince,
                         failsProbe || symptoms.reportsFailure() || symptoms.failedCheck() != null,
@@ -212,9 +220,16 @@ record ServingHistory(
                 || !now.isBefore(since.plus(election.first()));
     }
 
-    /** How long a member may take to apply an entry. Slow scrapes cannot measure less than a few intervals. */
+    /** How long a member may take to apply an entry. A long interval cannot measure less than the time until the next scrape. */
     static Duration deadline(WatchPlan plan) {
-        return plan.staleAfter().compareTo(CLIENT_TIMEOUT) > 0 ? plan.staleAfter() : CLIENT_TIMEOUT;
+        Cadence cadence = plan.cadence();
+        return Collections.max(List.of(
+                CLIENT_TIMEOUT, cadence.usuallyStaleAfter(), cadence.interval().minus(Cadence.JITTER)));
+    }
+
+    /** Half the usual deadline, and always more than an interval. */
+    private static Duration prompt(WatchPlan plan) {
+        return Collections.max(List.of(CLIENT_TIMEOUT, plan.staleAfter())).dividedBy(2);
     }
 
     /** Keeps the time at which the trouble began when only its reason changes. */

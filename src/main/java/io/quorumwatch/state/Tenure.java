@@ -21,8 +21,12 @@ record Tenure(@Nullable Instant since, double term, boolean established, boolean
 
     static final Duration LASTING = Duration.ofSeconds(5);
 
-    /** Returns the tenure after a successful scrape. */
-    Tenure with(ObservedMember member, Instant now) {
+    /**
+     * Returns the tenure after a successful scrape.
+     *
+     * @param served whether a leader has certainly worked since the previous scrape, although it may be gone again
+     */
+    Tenure with(ObservedMember member, boolean served, Instant now) {
         Signals signals = member.signals();
         boolean led = signals.isTrue(Signal.LEADS) || signals.isTrue(Signal.HEARS_LEADER);
         double current = signals.get(signals.has(Signal.TERM) ? Signal.TERM : Signal.LEADER_CHANGES);
@@ -33,7 +37,10 @@ record Tenure(@Nullable Instant since, double term, boolean established, boolean
         }
         // The leader at the first scrape may be of any age.
         return new Tenure(
-                led ? now : null, current, led && equals(NONE), since == null ? followsShortOne : !established);
+                led ? now : null,
+                current,
+                led && equals(NONE),
+                !served && (since == null ? followsShortOne : !established));
     }
 
     /** Whether the member has a leader that does not count yet. */

@@ -2,6 +2,7 @@ package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Chart;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.Question;
 import io.quorumwatch.catalogue.RestartPolicy;
@@ -26,7 +27,6 @@ import java.util.stream.Collectors;
 public final class ProfileFile {
 
     private static final String DEFAULT_ROLE = "member";
-    private static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(1);
     private static final Map<String, ParameterType> TYPES = Arrays.stream(ParameterType.values())
             .collect(Collectors.toMap(type -> type.name().toLowerCase(Locale.ROOT), type -> type));
 
@@ -142,7 +142,7 @@ public final class ProfileFile {
         return new ProfileTerms(
                 roles.all(),
                 roles.byDefault(),
-                interval(layers.last("poll-every"), DEFAULT_INTERVAL),
+                interval(layers.last("poll-every"), Declarations.DEFAULT_INTERVAL),
                 parameters,
                 defaults,
                 endpoint,

@@ -2,6 +2,7 @@ package io.quorumwatch.state.picture;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
@@ -48,15 +49,25 @@ record LeaderSigns(
                 }
             }
         }
-        boolean advanced = scraped.up()
-                && (scraped.increase(Signal.COMMIT_INDEX) > 0 || scraped.increase(Signal.ROUNDS_FINALIZED) > 0);
         boolean gap = scraped.up() && scrapedAt.isBefore(now.minus(staleAfter));
         return new LeaderSigns(
-                advanced ? now.plus(staleAfter) : advancesUntil,
+                advancesUntilAfter(state.plan(), scraped, now),
                 scraped.up() ? now : scrapedAt,
                 Instants.since(majoritySince, responding >= membership.majority(), now),
                 heard || !state.leaders(now).isEmpty() ? null : Vacancy.after(gap ? null : vacancy, joined, now),
                 lockWitnessAfter(scraped, now));
+    }
+
+    private Instant advancesUntilAfter(WatchPlan plan, ObservedMember scraped, Instant now) {
+        if (scraped.advanced()) {
+            return now.plus(plan.staleAfter());
+        }
+        if (!scraped.up() || !advances(now)) {
+            return advancesUntil;
+        }
+        Instant usualEnd =
+                advancesUntil.minus(plan.staleAfter()).plus(plan.cadence().usuallyStaleAfter());
+        return now.isBefore(usualEnd) ? advancesUntil : usualEnd;
     }
 
     /** A member that is cut off from the store knows of no lock holder either, so it must have read the store again since. */

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Cadence;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -14,6 +15,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.StartHistory;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.watcher.rule.MemberRule;
@@ -156,7 +158,7 @@ final class CrashLoop implements MemberRule {
         history(reading.member()).accept(reading, view.plan());
         if (reading.provesProcessGone()) {
             peers(view, reading.member(), reading.role())
-                    .filter(peer -> peer.observed().stopped())
+                    .filter(peer -> isStoppedToo(peer.observed(), reading, view.plan()))
                     .forEach(peer -> overlapped.addAll(List.of(peer.name(), reading.member())));
         } else if (reading.restarted() && !overlapped.remove(reading.member())) {
             // A supervisor can restart all members between two scrapes.
@@ -170,6 +172,15 @@ final class CrashLoop implements MemberRule {
                 && (reading.restarted() || REVEAL_RESTARTS.stream().anyMatch(reading.signals()::has))) {
             revealRestarts.add(reading.member());
         }
+    }
+
+    /** At a long interval, a peer that refused in the previous round may have been back for most of it. */
+    private static boolean isStoppedToo(ObservedMember peer, MemberReading refusal, WatchPlan plan) {
+        MemberReading latest = peer.latest();
+        return latest != null
+                && peer.stopped()
+                && (!plan.cadence().isSlow()
+                        || latest.askedAt().isAfter(refusal.askedAt().minus(Cadence.JITTER)));
     }
 
     @Override

@@ -1,0 +1,95 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Cadence;
+import io.quorumwatch.state.picture.Presence;
+import io.quorumwatch.time.Instants;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How the election allowance works at a {@linkplain Cadence#isSlow long interval}, where the next reading is too far away to wait for. At
+ * the usual one, it is a plain period.
+ *
+ * @param members those that serve clients
+ */
+record SlowScrapes(ClusterState cluster, List<ObservedMember> members, Instant now) {
+
+    /** As many as a rolling restart of three members can cause. */
+    private static final int MAX_ELECTIONS = 3;
+
+    /**
+     * Whether the member's latest scrape shows an election, and service since the previous one. Elections at both ends of a long interval are
+     * no outage. Under a lasting leader, an occasional commit does not excuse failing clients.
+     */
+    static boolean showService(ClusterState cluster, ObservedMember member) {
+        return cluster.plan().cadence().spansElection()
+                && member.advanced()
+                && (member.signals().isFalse(Signal.HEARS_LEADER)
+                        || member.increase(Signal.LEADER_CHANGES) > 0
+                        || cluster.claimants().stream().noneMatch(ObservedMember::up));
+    }
+
+    /** Whether the latest reading begins the allowance again. Leaders that keep falling commit too, so only a few rounds in a row can. */
+    boolean renewAllowance(ServiceTimeline timeline) {
+        ObservedMember scraped = cluster.member(cluster.reading().member());
+        ServiceTimeline.Period downtime = timeline.isDown() ? timeline.latestDowntime() : null;
+        Duration limit = cadence().interval().multipliedBy(MAX_ELECTIONS).minus(Cadence.JITTER);
+        return scraped != null
+                && showService(cluster, scraped)
+                && (downtime == null || now.isBefore(downtime.from().plus(limit)));
+    }
+
+    /** Whether this round has shown service since the last one, or has a member left that could. */
+    boolean mayShowService() {
+        return awaitsRound() || members.stream().anyMatch(member -> showService(cluster, member));
+    }
+
+    /**
+     * Whether proof has been missing for longer than the allowance. The first reading of a round says nothing yet about the others. An
+     * allowance that was extended to just after the next round ends with that round, because the next reading comes a whole interval later.
+     */
+    boolean outlast(Instant unprovenSince, Duration allowance) {
+        Cadence cadence = cadence();
+        Instant end = unprovenSince.plus(allowance);
+        if (awaitsRound()) {
+            return !now.isBefore(end.plus(cadence.interval()));
+        }
+        boolean extended =
+                cadence.isSlow() && allowance.equals(cadence.interval().plus(Cadence.JITTER));
+        Instant nextRound = unprovenSince.plus(cadence.interval()).minus(Cadence.JITTER);
+        return !now.isBefore(extended ? Instants.later(nextRound, unprovenSince.plus(cadence.electionTime())) : end);
+    }
+
+    private boolean awaitsRound() {
+        Duration half = cadence().interval().dividedBy(2);
+        return cadence().isSlow() && !members.stream().allMatch(member -> wasScrapedWithin(half, member));
+    }
+
+    /** Whether this round has found a majority stopped, and no further one is due before an election would have ended. */
+    boolean leaveMajorityStopped(Instant unprovenSince) {
+        Cadence cadence = cadence();
+        return cadence.isSlow()
+                && cluster.plan().needsQuorum()
+                && !now.plus(cadence.interval()).isBefore(unprovenSince.plus(cadence.electionTime()))
+                && !cluster.picture(now)
+                        .quorum()
+                        .voters()
+                        .haveMajorityWithout(voter -> voter.kind() == Presence.Kind.STOPPED
+                                && wasScrapedWithin(Cadence.JITTER, cluster.member(voter.member())));
+    }
+
+    /** A member without an endpoint is never waited for. */
+    private boolean wasScrapedWithin(Duration period, @Nullable ObservedMember member) {
+        MemberReading latest = member == null ? null : member.latest();
+        return latest == null
+                || latest.askedAt().isAfter(cluster.reading().askedAt().minus(period));
+    }
+
+    private Cadence cadence() {
+        return cluster.plan().cadence();
+    }
+}
