@@ -2,14 +2,18 @@ package io.quorumwatch.health;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.catalogue.Availability;
+import io.quorumwatch.catalogue.Cadence;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.ThresholdOverride;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 
 /** Internal: which other conditions wait when a cluster has a longer period for {@code cluster-not-ready} or {@code member-down}. */
@@ -19,19 +23,50 @@ public final class LongerWaits {
     public static final Duration DEFAULT_OUTAGE_PERIOD =
             Objects.requireNonNull(Condition.CLUSTER_NOT_READY.page()).fixed();
 
+    /** The page period of a proven outage, unless there is a longer one. The election allowance has already passed when it begins. */
+    public static final Duration PROVEN_OUTAGE_PERIOD = Duration.ofSeconds(10);
+
+    /** No warning reaches a person sooner than this. */
+    private static final Duration PROMPT = Duration.ofSeconds(10);
+
     private LongerWaits() {}
 
     /** How long the cluster may be down without a page; zero unless that is longer than by default. */
     public static Duration forOutage(WatchPlan plan) {
         Timing timing = plan.timing(Condition.CLUSTER_NOT_READY);
         Duration period = timing == null ? null : timing.pageAfter();
-        return period != null && period.compareTo(DEFAULT_OUTAGE_PERIOD) > 0 ? period : Duration.ZERO;
+        // The default period is extended to the next scrape, which is no request to tolerate an outage.
+        boolean extended = !plan.cluster().thresholds().containsKey(Condition.CLUSTER_NOT_READY.key())
+                && plan.cadence().interval().plus(Cadence.JITTER).equals(period);
+        return period != null && !extended && period.compareTo(DEFAULT_OUTAGE_PERIOD) > 0 ? period : Duration.ZERO;
     }
 
     /** How long a member may be absent without a warning; zero by default. */
     public static Duration forAbsence(WatchPlan plan) {
         Timing timing = plan.timing(Condition.MEMBER_DOWN);
         return timing == null ? Duration.ZERO : timing.first();
+    }
+
+    /** How long a member can be absent before {@code member-down} fires, which also takes several failed scrapes. */
+    public static Duration untilMemberDown(WatchPlan plan) {
+        return Collections.max(List.of(forAbsence(plan), failedScrapes(plan)));
+    }
+
+    private static Duration failedScrapes(WatchPlan plan) {
+        return plan.cluster().pollEvery().multipliedBy((long) Math.ceil(plan.limit(Limit.FAILED_SCRAPES)));
+    }
+
+    /** Whether what follows from an absence can fire before {@code member-down} does. */
+    public static boolean hidesAbsences(WatchPlan plan) {
+        Duration usual = Collections.max(List.of(PROMPT, plan.cadence().usuallyStaleAfter()));
+        return failedScrapes(plan).compareTo(usual) > 0 || !forAbsence(plan).isZero();
+    }
+
+    /** Whether a longer period can make the condition count for more or less than its verdict. */
+    public static boolean appliesTo(WatchPlan plan, String key) {
+        return pageMayWait(plan, key)
+                || warningMayWait(plan, key)
+                || (key.equals(Condition.MEMBER_DOWN.key()) && !forAbsence(plan).isZero());
     }
 
     /** Whether the condition's page waits if it comes with an outage. */

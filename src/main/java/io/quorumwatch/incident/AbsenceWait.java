@@ -11,19 +11,26 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.WaitResult;
+import io.quorumwatch.state.WaitResult.Reason;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Keeps the warnings that follow from one member's absence out of the incident while {@code member-down} is pending, and while that member
- * catches up afterwards. A second absence or an outage ends the wait. Not thread-safe.
+ * catches up afterwards. A second absence or an outage ends the wait. It also reports the absences for which that condition has not
+ * fired yet. Not thread-safe.
  */
-final class AbsenceWait {
+final class AbsenceWait implements Wait {
 
     /** Receivers would wait this long for what lingers after an absence, had {@code member-down} fired. */
     private static final Duration CATCH_UP = ReceiverConfig.DEFAULT_ABSENCE_GRACE;
@@ -32,50 +39,73 @@ final class AbsenceWait {
     private record Absence(Instant from, Instant until) {}
 
     private final Map<String, Absence> absences = new HashMap<>();
-    private List<Topic> held = List.of();
 
-    /** Whether time alone can change the result. */
-    boolean isDue() {
-        return !absences.isEmpty() || !held.isEmpty();
+    /** The warnings that waited in the last evaluation, and until when. */
+    private Map<Topic, Instant> held = Map.of();
+
+    @Override
+    public boolean isDue(Instant now) {
+        return !absences.isEmpty();
     }
 
-    /**
-     * Returns the verdicts that do not wait.
-     *
-     * @param reported whether a verdict is in the incident already, which is never taken back
-     */
-    List<Verdict> apply(
-            CaseFile file, List<Verdict> firing, Predicate<Verdict> reported, Readiness readiness, Instant now) {
+    @Override
+    public List<WaitResult> apply(List<Verdict> firing, Evaluation evaluation) {
+        CaseFile file = evaluation.file();
+        ClusterState state = file.state();
+        Instant now = evaluation.now();
         absences.values()
                 .removeIf(each ->
                         each.until().isAfter(now) || each.until().plus(CATCH_UP).isBefore(now));
-        if (LongerWaits.forAbsence(file.plan()).isZero()) {
-            held = List.of();
-            return firing;
+        if (!LongerWaits.hidesAbsences(file.plan())) {
+            held = Map.of();
+            return firing.stream().map(WaitResult::of).toList();
         }
-        ClusterState state = file.state();
         List<String> pending = state.members().stream()
                 .map(ObservedMember::name)
                 .filter(member -> isPending(file, member))
                 .toList();
         pending.forEach(member ->
                 absences.compute(member, (same, known) -> new Absence(known == null ? now : known.from(), now)));
-        List<Verdict> released = releasedByOutage(file, pending, firing, reported);
+        List<Verdict> released = releasedByOutage(pending, firing, evaluation);
         boolean tolerated = pending.size() <= 1
                 && released.isEmpty()
                 && firing.stream().noneMatch(each -> Condition.MEMBER_DOWN.isOf(each) && !each.recovering())
-                && (readiness.ready() || !state.timeline().isDown());
-        held = firing.stream()
-                .filter(each -> tolerated && !reported.test(each) && waits(each, state, now))
-                .map(Verdict::topic)
-                .toList();
-        return Stream.concat(firing.stream().filter(each -> !held.contains(each.topic())), released.stream())
+                && (evaluation.readiness().ready() || !state.timeline().isDown());
+        Map<Topic, Instant> waiting = new HashMap<>();
+        firing.stream()
+                .filter(each -> tolerated && !evaluation.isReported(each, Severity.WARNING))
+                .forEach(each -> waitsUntil(each, state, now).ifPresent(until -> waiting.put(each.topic(), until)));
+        held = waiting;
+        List<Verdict> verdicts =
+                Stream.concat(firing.stream(), released.stream()).toList();
+        return Stream.concat(verdicts.stream().map(this::result), uncountedAbsences(file, verdicts, now))
                 .toList();
     }
 
+    private WaitResult result(Verdict verdict) {
+        Instant until = held.get(verdict.topic());
+        return until == null ? WaitResult.of(verdict) : WaitResult.of(verdict).withheld(Reason.ABSENCE, until);
+    }
+
+    /** The absent members whose {@code member-down} is not among the verdicts. */
+    private static Stream<WaitResult> uncountedAbsences(CaseFile file, List<Verdict> verdicts, Instant now) {
+        return file.state().members().stream()
+                .filter(member -> isUnresponsive(member, file.state(), now) || isPending(file, member.name()))
+                .flatMap(member -> Stream.ofNullable(file.verdicts().of(Condition.MEMBER_DOWN, member.name()))
+                        .filter(down ->
+                                verdicts.stream().noneMatch(each -> each.topic().equals(down.topic())))
+                        .map(down -> WaitResult.of(down).withheld(Reason.ABSENCE, firesBy(member, file.plan(), now))));
+    }
+
+    private static Instant firesBy(ObservedMember member, WatchPlan plan, Instant now) {
+        Instant since = Objects.requireNonNullElse(member.failingSince(), now);
+        return Instants.later(now, since.plus(LongerWaits.untilMemberDown(plan)));
+    }
+
     /** An absence that was part of an outage stays in its incident, which would otherwise resolve with that member still down. */
-    private static List<Verdict> releasedByOutage(
-            CaseFile file, List<String> pending, List<Verdict> firing, Predicate<Verdict> reported) {
+    private static List<Verdict> releasedByOutage(List<String> pending, List<Verdict> firing, Evaluation evaluation) {
+        CaseFile file = evaluation.file();
+        Predicate<Verdict> reported = each -> evaluation.isReported(each, Severity.WARNING);
         boolean outage = file.state().timeline().isDown()
                 && firing.stream()
                         .anyMatch(each -> each.severity().pages() && !each.recovering() && reported.test(each));
@@ -106,28 +136,37 @@ final class AbsenceWait {
         return down != null && down.state() == VerdictState.PENDING;
     }
 
-    private boolean waits(Verdict verdict, ClusterState state, Instant now) {
+    private Optional<Instant> waitsUntil(Verdict verdict, ClusterState state, Instant now) {
         WatchPlan plan = state.plan();
         if (verdict.severity().pages() || !LongerWaits.warningMayWait(plan, verdict.condition())) {
-            return false;
+            return Optional.empty();
         }
-        if (verdict.recovering() && held.contains(verdict.topic())) {
-            return true;
+        Instant before = held.get(verdict.topic());
+        if (verdict.recovering() && before != null) {
+            return Optional.of(Instants.later(now, before));
         }
         return state.members().stream()
                 .filter(member -> verdict.subject() == null || member.name().equals(verdict.subject()))
-                .anyMatch(member -> isAwaited(member, state, now));
+                .flatMap(member -> awaitedUntil(member, state, now).stream())
+                .max(Comparator.naturalOrder());
     }
 
-    private boolean isAwaited(ObservedMember member, ClusterState state, Instant now) {
+    private Optional<Instant> awaitedUntil(ObservedMember member, ClusterState state, Instant now) {
         Absence absence = absences.get(member.name());
         if (absence != null) {
-            return now.isBefore(
-                    absence.from().plus(LongerWaits.forAbsence(state.plan())).plus(CATCH_UP));
+            return Optional.of(absence.from()
+                            .plus(LongerWaits.forAbsence(state.plan()))
+                            .plus(CATCH_UP))
+                    .filter(now::isBefore);
         }
         // It takes several failed scrapes to make the condition pending, also after a restart of the agent.
-        return !state.allScraped()
-                || (member.scrapeFailure() != null
-                        && state.picture(now).presence(member.name()).isInView());
+        return !state.allScraped() || isUnresponsive(member, state, now)
+                ? Optional.of(firesBy(member, state.plan(), now))
+                : Optional.empty();
+    }
+
+    private static boolean isUnresponsive(ObservedMember member, ClusterState state, Instant now) {
+        return member.scrapeFailure() != null
+                && state.picture(now).presence(member.name()).isInView();
     }
 }

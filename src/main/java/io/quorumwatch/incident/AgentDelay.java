@@ -11,6 +11,8 @@ import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.WaitResult;
+import io.quorumwatch.state.WaitResult.Reason;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Such an agent may evaluate a cluster less than once a minute, so no decision depends on having seen the delay begin or end.
  */
-final class AgentDelay {
+final class AgentDelay implements Wait {
 
     /** After this long, the cluster counts as unseen, whatever the reason. */
     static final Duration LIMIT = Duration.ofMinutes(4);
@@ -70,13 +72,19 @@ final class AgentDelay {
         return pending != null && !now.isBefore(lateSince.plus(pending));
     }
 
-    /** Call with the firing verdicts before each evaluation. A verdict that was explained stays so through its recovery period. */
-    void follow(List<Verdict> firing) {
+    /** A verdict that was explained stays so through its recovery period. */
+    @Override
+    public List<WaitResult> apply(List<Verdict> firing, Evaluation evaluation) {
         explained = firing.stream().anyMatch(this::explains);
+        Instant until = Objects.requireNonNullElse(lateSince, evaluation.now()).plus(LIMIT);
+        return firing.stream()
+                .map(WaitResult::of)
+                .map(each -> explains(each.verdict()) ? each.withheld(Reason.AGENT_DELAY, until) : each)
+                .toList();
     }
 
     /** Whether the verdict only says that scrapes are missing, or just were. */
-    boolean explains(Verdict verdict) {
+    private boolean explains(Verdict verdict) {
         return (agentAtFault || (explained && verdict.recovering()))
                 && Condition.WATCHER_BLIND.isOf(verdict)
                 && !verdict.evidence().containsKey(Figures.REJECTING);

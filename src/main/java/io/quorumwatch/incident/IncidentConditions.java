@@ -211,13 +211,20 @@ final class IncidentConditions {
         }
     }
 
-    /** Whether the verdict begins to page for a partition, or pages again within its recovery period after an outage. */
+    /**
+     * Whether the verdict begins to page for a partition, or pages again within its recovery period after an outage. A warning does that too,
+     * if its condition has kept the severity of an earlier page.
+     */
     boolean mayPrecedeOutage(Verdict verdict) {
-        if (!verdict.firing() || verdict.recovering() || !verdict.severity().pages()) {
+        if (!verdict.firing() || verdict.recovering()) {
             return false;
         }
         ConditionState known = states.get(verdict.topic());
-        return isNewPartitionPage(verdict) || (outage != null && known != null && known.isRecovering());
+        return isNewPartitionPage(verdict)
+                || (outage != null
+                        && known != null
+                        && known.isRecovering()
+                        && (verdict.severity().pages() || known.severity().pages()));
     }
 
     /** Returns the verdict; if it has become unknown, as it was while it fired. */

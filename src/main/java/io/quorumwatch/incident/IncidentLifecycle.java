@@ -33,6 +33,7 @@ import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.WatchedDcs;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.WaitResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -71,8 +72,8 @@ public final class IncidentLifecycle {
     private final IncidentConditions conditions;
     private final StandingChores chores = new StandingChores();
     private final OutageTracker outage = new OutageTracker();
-    private final AbsenceWait absence = new AbsenceWait();
     private final AgentDelay delay = new AgentDelay();
+    private final Waits waits;
     private IncidentAdvisor advisor;
     private IncidentTimer timer = new IncidentTimer();
     private Readiness readiness = Readiness.UNKNOWN;
@@ -81,9 +82,6 @@ public final class IncidentLifecycle {
     private @Nullable Incident open;
 
     private boolean agentOverloaded;
-
-    /** Whether the last evaluation left out a verdict, which counts once the agent has caught up or a scrape fails. */
-    private boolean withheld;
 
     private boolean evidenceChanged;
     private boolean urgent;
@@ -100,6 +98,7 @@ public final class IncidentLifecycle {
         this.barrier = barrier;
         file = new CaseFile(plan);
         conditions = new IncidentConditions(file);
+        waits = new Waits(plan.watched(), delay, chores, outage);
         advisor = new IncidentAdvisor(file, barrier);
     }
 
@@ -226,8 +225,7 @@ public final class IncidentLifecycle {
         boolean fresh = !now.isBefore(evaluatedAt)
                 && now.isBefore(evaluatedAt.plus(isUnchanged(now) ? UNCHANGED_REFRESH : REFRESH));
         return !readiness.ready()
-                || withheld
-                || absence.isDue()
+                || waits.isDue(now)
                 || outage.isDue(file.state(), now)
                 || (open != null
                         && (evidenceChanged
@@ -245,6 +243,11 @@ public final class IncidentLifecycle {
     /** Returns the open incident as of the last evaluation, or null. */
     public @Nullable Incident open() {
         return open;
+    }
+
+    /** Returns which conditions counted in the last evaluation, and why the others wait. */
+    public WaitResults waitResults() {
+        return waits.latest();
     }
 
     List<BlindSpot> blindSpots(Instant now) {
@@ -270,15 +273,7 @@ public final class IncidentLifecycle {
 
     private @Nullable Incident next(Instant now) {
         delay.update(file.state(), readiness, agentOverloaded, now);
-        List<Verdict> all = file.verdicts().firing(now);
-        delay.follow(all);
-        withheld = all.stream().anyMatch(verdict -> delay.explains(verdict) || chores.postpones(verdict, now));
-        List<Verdict> firing = all.stream()
-                .filter(verdict -> verdict.severity() != Severity.INFO && !delay.explains(verdict))
-                .filter(verdict -> !chores.postpones(verdict, now))
-                .toList();
-        firing = absence.apply(file, firing, verdict -> isReported(verdict, Severity.WARNING), readiness, now);
-        firing = outage.delayPages(file.state(), readiness, firing, verdict -> isReported(verdict, Severity.PAGE), now);
+        List<Verdict> firing = waits.apply(new Wait.Evaluation(file, readiness, open, now));
         if (delay.explainsReadiness()) {
             outage.postpone();
         }
@@ -306,7 +301,6 @@ public final class IncidentLifecycle {
                 () -> before != null && readiness.ready() && !expectsConditions(before, now),
                 now);
         if (action == Action.RESOLVE && before != null) {
-            withheld = true;
             List<RankedCause> concluded = barrier.call(CAUSE_FINDING, () -> advisor.conclude(now), this::undiagnosed);
             return resolve(before, StandingChores.ofFault(concluded), Resolution.RECOVERED, now);
         }
@@ -366,14 +360,6 @@ public final class IncidentLifecycle {
         boolean changed = before != null && (differs(before, current) || advice.changed());
         open = summarized(changed ? current.in(IncidentState.CHANGED) : current);
         return before == null || changed ? open : null;
-    }
-
-    private boolean isReported(Verdict verdict, Severity atLeast) {
-        return open != null
-                && open.conditions().stream()
-                        .anyMatch(each -> each.firing()
-                                && each.topic().equals(verdict.topic())
-                                && each.severity().compareTo(atLeast) >= 0);
     }
 
     private boolean expectsConditions(Incident incident, Instant now) {

@@ -1,7 +1,7 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -16,13 +16,6 @@ final class Interruption {
 
     /** Every cluster is briefly not ready when its evaluation starts. That is not worth persisting, and must not page. */
     static final Duration WARM_UP = Duration.ofSeconds(15);
-
-    /** The pending period of a proven outage. The election allowance has already passed when it begins. */
-    private static final Duration PROVEN_PENDING = Duration.ofSeconds(10);
-
-    /** The default pending period of the condition, which is left for a cluster that the agent cannot see. */
-    private static final Duration UNSEEN_PENDING =
-            Objects.requireNonNull(Condition.CLUSTER_NOT_READY.page()).fixed();
 
     private final boolean restored;
     private Instant since;
@@ -42,8 +35,10 @@ final class Interruption {
     }
 
     /** A pending period that was raised above the default also applies to proven outages. */
-    static Duration provenPending(Duration pageAfter) {
-        return pageAfter.compareTo(UNSEEN_PENDING) > 0 ? pageAfter : PROVEN_PENDING;
+    static Duration provenPending(WatchPlan plan, Duration pageAfter) {
+        return pageAfter.equals(LongerWaits.forOutage(plan)) && !pageAfter.isZero()
+                ? pageAfter
+                : LongerWaits.PROVEN_OUTAGE_PERIOD;
     }
 
     Instant since() {

@@ -14,6 +14,7 @@ import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.state.WaitResult;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,19 +90,17 @@ final class OutageTracker {
         }
     }
 
-    /**
-     * Returns the firing verdicts as they count under an {@link OutageWait}. Call it before each evaluation.
-     *
-     * @param paging whether a verdict has paged already
-     */
-    List<Verdict> delayPages(
-            ClusterState state, Readiness readiness, List<Verdict> verdicts, Predicate<Verdict> paging, Instant now) {
+    /** The stage of {@link Waits} for a longer page period. It must run before each evaluation. */
+    List<WaitResult> delayPages(List<Verdict> verdicts, Wait.Evaluation evaluation) {
+        ClusterState state = evaluation.file().state();
         WatchPlan plan = state.plan();
+        Instant now = evaluation.now();
         if (LongerWaits.forOutage(plan).isZero() && !wait.isDue()) {
-            return verdicts;
+            return verdicts.stream().map(WaitResult::of).toList();
         }
-        wait.observe(state, OutageSigns.of(state, readiness, verdicts, now), isWarmedUp(plan, now), now);
-        return wait.apply(plan, verdicts, paging.or(any -> isOpenAndUnplanned()), now);
+        wait.observe(state, OutageSigns.of(state, evaluation.readiness(), verdicts, now), isWarmedUp(plan, now), now);
+        return wait.apply(
+                plan, verdicts, each -> isOpenAndUnplanned() || evaluation.isReported(each, Severity.PAGE), now);
     }
 
     private boolean isOpenAndUnplanned() {
@@ -188,11 +186,11 @@ final class OutageTracker {
         if (firing == null && current.hasLasted(timing.warningAfter(), now)) {
             firing = Severity.WARNING;
         }
-        if (pageAfter == null) {
+        if (pageAfter == null || (state.failsProvisionally() && !signs.paged())) {
             return;
         }
-        boolean proven =
-                signs.proven() && current.isProvenFor(Interruption.provenPending(pageAfter), state.timeline(), now);
+        boolean proven = signs.proven()
+                && current.isProvenFor(Interruption.provenPending(plan, pageAfter), state.timeline(), now);
         if (outage != null && outage.open()) {
             boolean lasts = current.hasLasted(plan.flapPeriod(), now)
                     || current.isProvenFor(plan.flapPeriod(), state.timeline(), now);

@@ -1,6 +1,5 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Availability;
@@ -10,6 +9,8 @@ import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.state.WaitResult;
+import io.quorumwatch.state.WaitResult.Reason;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -102,13 +103,15 @@ final class OutageWait {
      *
      * @param paging whether a verdict has paged already, which is never taken back
      */
-    List<Verdict> apply(WatchPlan plan, List<Verdict> firing, Predicate<Verdict> paging, Instant now) {
+    List<WaitResult> apply(WatchPlan plan, List<Verdict> firing, Predicate<Verdict> paging, Instant now) {
         boolean holding = lasts(plan, firing) || !counting;
         List<Topic> waiting = firing.stream()
                 .filter(each -> each.severity().pages()
                         && !paging.test(each)
                         && LongerWaits.pageMayWait(plan, each.condition()))
-                .filter(each -> each.recovering() || holding)
+                // A lesser page joins the outage's once that has paged. Any earlier, it would wake a person by itself.
+                .filter(each ->
+                        each.recovering() || holding || plan.availability(each.condition()) == Availability.AFFECTED)
                 .filter(each ->
                         held.contains(each.topic()) ? mayStillEnd(each, plan, now) : comesWithOutage(each, plan, now))
                 .map(Verdict::topic)
@@ -116,8 +119,16 @@ final class OutageWait {
         held.clear();
         held.addAll(waiting);
         return firing.stream()
-                .map(each -> held.contains(each.topic()) ? each.withSeverity(Severity.WARNING) : each)
+                .map(WaitResult::of)
+                .map(each -> held.contains(each.verdict().topic())
+                        ? each.asWarning(Reason.OUTAGE, until(each.verdict(), plan, now))
+                        : each)
                 .toList();
+    }
+
+    private Instant until(Verdict page, WatchPlan plan, Instant now) {
+        Instant end = counting ? now.plus(LongerWaits.forOutage(plan).minus(used)) : symptomEndsBy(page, plan);
+        return Instants.later(now, end);
     }
 
     /** A fault that began well before the outage would have paged without it. */
@@ -130,8 +141,12 @@ final class OutageWait {
 
     /** A symptom needs its recovery period after service has returned. One that outlasts that is a fault of its own. */
     private boolean mayStillEnd(Verdict page, WatchPlan plan, Instant now) {
+        return page.recovering() || now.isBefore(symptomEndsBy(page, plan));
+    }
+
+    private Instant symptomEndsBy(Verdict page, WatchPlan plan) {
         Timing timing = plan.timing(Objects.requireNonNull(plan.condition(page.condition())));
         Duration recovery = timing == null ? Duration.ZERO : timing.clearAfter();
-        return page.recovering() || now.isBefore(interruptedUntil.plus(recovery).plus(Timing.SOON));
+        return interruptedUntil.plus(recovery).plus(Timing.SOON);
     }
 }

@@ -7,6 +7,8 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterOptions.Backup;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.state.WaitResult;
+import io.quorumwatch.state.WaitResult.Reason;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps faults apart from a chore, such as an overdue backup, that holds the cluster's one incident open for days. Otherwise a fault would
  * never resolve, and the next one would inherit its causes and downtime. Pure.
  */
-final class StandingChores {
+final class StandingChores implements Wait {
 
     private static final Set<String> CHORES = Set.of(
             Backup.CONDITION,
@@ -98,13 +100,30 @@ final class StandingChores {
                 .anyMatch(each -> each.unplanned() && each.severity().pages());
     }
 
-    /** Whether the verdict waits for the resolution to be delivered. A page never does. */
-    boolean postpones(Verdict verdict, Instant now) {
-        return resolvedAt != null
-                && !now.isBefore(resolvedAt)
-                && now.isBefore(resolvedAt.plus(REOPEN_AFTER))
-                && CHORES.contains(verdict.condition())
-                && !verdict.severity().pages();
+    /** A chore waits for the resolution to be delivered. A page never does. */
+    @Override
+    public List<WaitResult> apply(List<Verdict> firing, Evaluation evaluation) {
+        Instant until = reopensAt(evaluation.now());
+        return firing.stream()
+                .map(WaitResult::of)
+                .map(each -> until != null && mayWait(each.verdict()) ? each.withheld(Reason.CHORE, until) : each)
+                .toList();
+    }
+
+    @Override
+    public boolean isDue(Instant now) {
+        return reopensAt(now) != null;
+    }
+
+    /** When a chore may open the next incident; null if it may now. */
+    private @Nullable Instant reopensAt(Instant now) {
+        return resolvedAt != null && !now.isBefore(resolvedAt) && now.isBefore(resolvedAt.plus(REOPEN_AFTER))
+                ? resolvedAt.plus(REOPEN_AFTER)
+                : null;
+    }
+
+    private static boolean mayWait(Verdict verdict) {
+        return CHORES.contains(verdict.condition()) && !verdict.severity().pages();
     }
 
     /** Dates the chores so that durations do not reach back to an earlier fault. */

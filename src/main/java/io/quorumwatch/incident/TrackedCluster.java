@@ -14,6 +14,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.WaitResults;
 import io.vertx.core.Future;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -35,8 +36,10 @@ final class TrackedCluster {
     private final IncidentBoard board;
     private final Consumer<ClusterMemory> journal;
     private final Runnable onUrgent;
+    private final Consumer<WaitResults> waits;
     private final List<MessageConsumer<?>> subscriptions;
     private WatchPlan plan;
+    private @Nullable WaitResults published;
     private @Nullable ClusterMemory persisted;
     private @Nullable WatchPlan enabledFor;
     private boolean sharesUniverse;
@@ -56,6 +59,7 @@ final class TrackedCluster {
         this.board = board;
         this.journal = journal;
         this.onUrgent = onUrgent;
+        waits = LocalChannel.WAITS.publisher(bus);
         lifecycle = new IncidentLifecycle(plan, barrier);
         subscriptions = List.of(
                 LocalChannel.states(plan.watched()).subscribe(bus, this::accept),
@@ -71,6 +75,7 @@ final class TrackedCluster {
     /** Unsubscribes, and clears what the board and the journal have under the cluster's name. */
     Future<?> close() {
         board.updateBlindSpots(plan.watched(), List.of());
+        publish(WaitResults.none(plan.watched()));
         if (persisted != null) {
             journal.accept(persisted.emptied());
         }
@@ -163,6 +168,7 @@ final class TrackedCluster {
                 TRACKING,
                 () -> {
                     Optional<Incident> evaluated = Optional.ofNullable(lifecycle.evaluate(now));
+                    publish(lifecycle.waitResults());
                     // The lifecycle reports a change only once, so it is published even if it cannot be stored.
                     failing = !barrier.attempt(TRACKING, () -> store(now));
                     return evaluated;
@@ -172,6 +178,13 @@ final class TrackedCluster {
                     return Optional.empty();
                 });
         return change.orElse(null);
+    }
+
+    private void publish(WaitResults results) {
+        if (!results.equals(published)) {
+            published = results;
+            waits.accept(results);
+        }
     }
 
     private void store(Instant now) {

@@ -113,8 +113,7 @@ final class ClusterFamilies {
 
     private static void conditionFiring(FamilySamples samples, ClusterMeters cluster, Instant now) {
         cluster.transitions().keySet().forEach(key -> {
-            Optional<Severity> firing =
-                    cluster.severity(key, now, Verdict::firing).flatMap(severity -> cluster.afterWaits(key, severity));
+            Optional<Severity> firing = cluster.firing(key, now);
             firing.or(() -> cluster.severity(key, now, verdict -> verdict.state() != VerdictState.UNKNOWN))
                     .ifPresent(
                             severity -> samples.add(firing.isPresent() ? 1 : 0, cluster.name(), key, severity.word()));

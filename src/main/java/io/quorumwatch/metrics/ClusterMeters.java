@@ -2,7 +2,6 @@ package io.quorumwatch.metrics;
 
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
@@ -21,11 +20,11 @@ import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.VerdictEntry;
 import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.WaitResults;
 import io.quorumwatch.state.picture.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +33,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The counters of one cluster, and the views of its state and verdict table that the metric families read. */
@@ -69,9 +67,11 @@ final class ClusterMeters {
     private long bytes = -1;
     private boolean followsIncidents;
     private @Nullable Incident open;
+    private WaitResults waits;
 
     ClusterMeters(MeteredCluster cluster) {
         this.cluster = cluster;
+        waits = WaitResults.none(cluster.name());
         addConditions();
     }
 
@@ -174,6 +174,10 @@ final class ClusterMeters {
         open = incident.resolved() ? null : incident;
     }
 
+    void update(WaitResults results) {
+        waits = results;
+    }
+
     String name() {
         return cluster.name();
     }
@@ -250,23 +254,12 @@ final class ClusterMeters {
         return Optional.ofNullable(highest);
     }
 
-    /** A firing condition that {@linkplain LongerWaits may wait} counts only as far as the incident has it, so that alerting rules wait too. */
-    Optional<Severity> afterWaits(String condition, Severity severity) {
-        if (state == null || !followsIncidents) {
-            return Optional.of(severity);
+    /** The severity at which the condition fires. It waits as it does in the incident, so that alerting rules wait too. */
+    Optional<Severity> firing(String condition, Instant now) {
+        if (state == null || !followsIncidents || !LongerWaits.appliesTo(state.plan(), condition)) {
+            return severity(condition, now, Verdict::firing);
         }
-        Optional<Severity> reported = Stream.ofNullable(open)
-                .flatMap(incident -> incident.conditions().stream())
-                .filter(each -> each.firing() && each.condition().equals(condition))
-                .map(IncidentCondition::severity)
-                .max(Comparator.naturalOrder());
-        if (severity.pages()) {
-            boolean waits = LongerWaits.pageMayWait(state.plan(), condition)
-                    && reported.filter(Severity::pages).isEmpty();
-            return Optional.of(waits ? Severity.WARNING : severity);
-        }
-        boolean waits = LongerWaits.warningMayWait(state.plan(), condition) && reported.isEmpty();
-        return waits ? Optional.empty() : Optional.of(severity);
+        return severity(condition, now, any -> true).flatMap(current -> waits.afterLongerPeriods(condition));
     }
 
     private boolean isCurrent(VerdictEntry entry, Instant now) {

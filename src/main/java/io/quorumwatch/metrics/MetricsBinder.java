@@ -70,10 +70,16 @@ public final class MetricsBinder extends VerticleBase {
         var doubt = bus.<AgentDoubt>localConsumer(Addresses.DOUBT, message -> ledger.doubt(message.body()));
         var incidents = bus.<Incident>localConsumer(Addresses.INCIDENT, message -> ledger.incident(message.body()));
         var tables = LocalChannel.TABLES.subscribe(bus, change -> ledger.count(change.update()));
+        var waits = LocalChannel.WAITS.subscribe(bus, ledger::update);
         registration = CollectorRegistration.register(registry, new AllFamilies());
         snapshots = new SnapshotQueue(context, registration.registry().getPrometheusRegistry());
         return Future.all(
-                health.completion(), doubt.completion(), incidents.completion(), tables.completion(), subscribe());
+                health.completion(),
+                doubt.completion(),
+                incidents.completion(),
+                tables.completion(),
+                waits.completion(),
+                subscribe());
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.WaitResults;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -66,6 +67,11 @@ public final class MetricsLedger {
     /** Counts the scrape that produced this state. */
     public void update(ClusterState state) {
         in(state.plan().watched(), cluster -> cluster.update(state));
+    }
+
+    /** Stores which of the cluster's conditions count. */
+    public void update(WaitResults waits) {
+        in(waits.cluster(), cluster -> cluster.update(waits));
     }
 
     /** Counts the transitions and rounds in an update. */

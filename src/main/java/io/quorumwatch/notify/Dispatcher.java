@@ -15,6 +15,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.notify.OpenIncidents.Change;
+import io.quorumwatch.state.WaitResults;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -181,6 +182,14 @@ final class Dispatcher {
         if (change != null) {
             absences.update(change.incident(), now());
             apply(change, heldUntilNanos);
+        }
+    }
+
+    /** An absence that does not count yet can make an open warning routine, or end that. */
+    void update(WaitResults waits) {
+        Change change = absences.update(waits) ? open.of(waits.cluster()) : null;
+        if (change != null) {
+            apply(change, 0);
         }
     }
 

@@ -10,6 +10,8 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.WaitResults;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.OnContext;
@@ -69,6 +71,7 @@ public final class Notifier extends VerticleBase {
     private @Nullable ReceiverClient client;
     private @Nullable Dispatcher dispatcher;
     private @Nullable MessageConsumer<Incident> incidents;
+    private @Nullable MessageConsumer<WaitResults> waits;
     private @Nullable PollLoop loop;
 
     public Notifier(
@@ -124,16 +127,17 @@ public final class Notifier extends VerticleBase {
         loop = new PollLoop(timers, clock, Dispatcher.INTERVAL, started::tick);
         loop.start(Duration.ZERO, LoopMonitor.PERIOD);
         incidents = vertx.eventBus().localConsumer(Addresses.INCIDENT, message -> started.update(message.body()));
-        return incidents.completion();
+        waits = LocalChannel.WAITS.subscribe(vertx.eventBus(), started::update);
+        return Future.all(incidents.completion(), waits.completion());
     }
 
     @Override
     public Future<?> stop() {
-        if (loop == null || incidents == null || dispatcher == null) {
+        if (loop == null || incidents == null || waits == null || dispatcher == null) {
             return Future.succeededFuture();
         }
         loop.stop();
-        return Future.join(incidents.unregister(), dispatcher.stop())
+        return Future.join(incidents.unregister(), waits.unregister(), dispatcher.stop())
                 .timeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .transform(stopped -> OnContext.run(context, this::release));
     }

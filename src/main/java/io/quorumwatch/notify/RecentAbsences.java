@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.state.WaitResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -25,10 +26,16 @@ final class RecentAbsences {
      * @param repeaters those that had returned from another absence less than {@link #MEMORY} before, except for the patched ones
      * @param overdue those that have outlasted a maintenance window or a reservation
      * @param patched those with exactly two absences and no other member's between them, as for a package restart and a reboot
-     * @param unresponsive those that have not responded at some time in this incident, even if {@code member-down} never fired
+     * @param awaited those that are absent now, although {@code member-down} does not count yet
+     * @param wereAwaited those that have been at some time in this incident
      */
-    record Notable(Set<String> repeaters, Set<String> overdue, Set<String> patched, Set<String> unresponsive) {
-        static final Notable NONE = new Notable(Set.of(), Set.of(), Set.of(), Set.of());
+    record Notable(
+            Set<String> repeaters,
+            Set<String> overdue,
+            Set<String> patched,
+            Set<String> awaited,
+            Set<String> wereAwaited) {
+        static final Notable NONE = new Notable(Set.of(), Set.of(), Set.of(), Set.of(), Set.of());
     }
 
     private static final class Cluster {
@@ -38,7 +45,8 @@ final class RecentAbsences {
         final Set<String> repeaters = new HashSet<>();
         final Map<String, Instant> returnedAt = new HashMap<>();
         final Set<String> patched = new HashSet<>();
-        final Set<String> unresponsive = new HashSet<>();
+        Set<String> awaited = Set.of();
+        final Set<String> wereAwaited = new HashSet<>();
 
         /** The member that left last, if that was its first absence. */
         @Nullable
@@ -71,17 +79,20 @@ final class RecentAbsences {
         cluster.overdue.retainAll(firing);
         cluster.down = down;
         cluster.planned = down(incident, each -> each.firing() && !each.unplanned() && !each.recovering());
-        cluster.unresponsive.addAll(unresponsive(incident));
-        cluster.unresponsive.removeIf(member ->
-                incident.resolved() || incident.conditions().stream().noneMatch(each -> member.equals(each.subject())));
+        cluster.wereAwaited.addAll(cluster.awaited);
+        if (incident.resolved()) {
+            cluster.wereAwaited.clear();
+        }
     }
 
-    /** The members that do not respond now. */
-    static Set<String> unresponsive(Incident incident) {
-        return incident.facts().stream()
-                .filter(fact -> fact.kind().isAbsence())
-                .flatMap(fact -> fact.members().stream())
-                .collect(Collectors.toSet());
+    /** Stores the absences that do not count yet, and returns whether they have changed. */
+    boolean update(WaitResults waits) {
+        Set<String> awaited = waits.awaitedMembers();
+        if (awaited.equals(notable(waits.cluster()).awaited())) {
+            return false;
+        }
+        clusters.computeIfAbsent(waits.cluster(), name -> new Cluster()).awaited = awaited;
+        return true;
     }
 
     private static Set<String> down(Incident incident, Predicate<IncidentCondition> filter) {
@@ -99,7 +110,8 @@ final class RecentAbsences {
             return cluster.down.isEmpty()
                     && cluster.planned.isEmpty()
                     && cluster.returnedAt.isEmpty()
-                    && cluster.unresponsive.isEmpty();
+                    && cluster.awaited.isEmpty()
+                    && cluster.wereAwaited.isEmpty();
         });
     }
 
@@ -111,6 +123,7 @@ final class RecentAbsences {
                         Set.copyOf(known.repeaters),
                         Set.copyOf(known.overdue),
                         Set.copyOf(known.patched),
-                        Set.copyOf(known.unresponsive));
+                        known.awaited,
+                        Set.copyOf(known.wereAwaited));
     }
 }

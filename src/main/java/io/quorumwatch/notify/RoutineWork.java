@@ -66,17 +66,14 @@ final class RoutineWork {
         this.content = content;
         notable = context.absences();
         lookup = context.conditions();
-        severalDown = incident.conditions().stream()
-                                .filter(each -> each.condition().equals(Condition.MEMBER_DOWN.key())
-                                        && each.firing()
-                                        && !each.recovering())
-                                .count()
-                        > 1
-                || (hidesAbsences() && RecentAbsences.unresponsive(incident).size() > 1);
-        if (hidesAbsences()) {
-            affected.addAll(notable.unresponsive());
-            affected.addAll(RecentAbsences.unresponsive(incident));
-        }
+        long down = incident.conditions().stream()
+                .filter(each ->
+                        each.condition().equals(Condition.MEMBER_DOWN.key()) && each.firing() && !each.recovering())
+                .filter(each -> each.subject() == null || !notable.awaited().contains(each.subject()))
+                .count();
+        severalDown = down + notable.awaited().size() > 1;
+        affected.addAll(notable.awaited());
+        affected.addAll(notable.wereAwaited());
         Impact impact = content.impact();
         Map<String, String> failing = impact == null ? Map.of() : impact.members();
         failing.forEach((member, reason) -> {
@@ -189,10 +186,10 @@ final class RoutineWork {
                 && facts(IncidentFact.Kind.RESTARTED, member) <= 2;
     }
 
-    /** With a period for {@code member-down}, shorter absences appear in no incident. */
+    /** With a long interval or a period for {@code member-down}, shorter absences appear in no incident. */
     private boolean hidesAbsences() {
         WatchPlan plan = lookup.plan();
-        return plan != null && !LongerWaits.forAbsence(plan).isZero();
+        return plan != null && LongerWaits.hidesAbsences(plan);
     }
 
     private static boolean needsPerson(Situation situation, IncidentCondition condition) {

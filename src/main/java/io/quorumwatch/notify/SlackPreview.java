@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.state.WaitResults;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
@@ -53,6 +54,10 @@ public final class SlackPreview {
 
     public void update(Incident incident) {
         dispatcher.update(incident);
+    }
+
+    public void update(WaitResults waits) {
+        dispatcher.update(waits);
     }
 
     private static String displayed(JsonObject element) {

@@ -43,6 +43,8 @@ public final class Replay {
     private final Map<String, ReplayedDiscovery> discoveries = new HashMap<>();
     private List<Maintenance> declared = List.of();
     private Instant restartAt = Instant.MAX;
+    private Predicate<RecordedLook> kept = scrape -> true;
+    private Consumer<ReplayedAgent> starts = agent -> {};
 
     private final boolean readsLogs;
     private Consumer<? super MemberReading> readings = reading -> {};
@@ -103,12 +105,23 @@ public final class Replay {
         restartAt = at;
     }
 
+    /** Leaves out the other scrapes, as an agent with a longer interval would. */
+    void keepOnly(Predicate<RecordedLook> scrapes) {
+        kept = scrapes;
+    }
+
+    /** Also shows each agent as it starts. */
+    void showAgents(Consumer<ReplayedAgent> consumer) {
+        starts = consumer;
+    }
+
     private ReplayedAgent start(@Nullable ReplayedAgent previous, Consumer<? super BusMessage> changes, Instant now) {
         ReplayedAgent agent = new ReplayedAgent(
                 clusters.stream().map(ReplayedCluster::plan).toList(),
                 declared,
                 new ReplayedAgent.Listeners(changes, health, advice, sent),
                 now);
+        starts.accept(agent);
         for (int i = 0; previous != null && i < clusters.size(); i++) {
             ClusterMemory memory = previous.memory(clusters.get(i).name(), restartAt);
             ReplayedCluster before = clusters.set(i, fresh.get(i).get());
@@ -215,7 +228,7 @@ public final class Replay {
                 hear(reel, line, agent);
             } else {
                 RecordedLook look = reel.nextLook();
-                if (!read(reel, look, agent) && !reel.followsDiscovery()) {
+                if (kept.test(look) && !read(reel, look, agent) && !reel.followsDiscovery()) {
                     strays.add(look.member());
                 }
             }

@@ -25,6 +25,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.VerdictUpdate.Kind;
+import io.quorumwatch.state.WaitResults;
 import io.quorumwatch.time.Instants;
 import io.quorumwatch.watcher.CrossClusterEvaluator;
 import io.quorumwatch.watcher.Watchers;
@@ -182,6 +183,10 @@ final class ReplayedAgent {
         pause(pause);
     }
 
+    Instant now() {
+        return now;
+    }
+
     HealthState health() {
         return aggregation.health();
     }
@@ -260,7 +265,9 @@ final class ReplayedAgent {
             boolean ticks = !now.isBefore(cluster.nextReview);
             cluster.nextReview = ticks ? now.plus(IncidentTracker.INTERVAL) : cluster.nextReview;
             if (cluster.incidents.isUrgent() || (ticks && cluster.incidents.isDue(now))) {
-                Optional.ofNullable(cluster.incidents.evaluate(now)).ifPresent(this::publish);
+                Incident change = cluster.incidents.evaluate(now);
+                notifier.ifPresent(each -> each.accept(waitResults(name)));
+                Optional.ofNullable(change).ifPresent(this::publish);
             }
             cluster.reporter.advice(snapshot(name), health, cluster.incidents.open(), now);
         }
@@ -270,6 +277,14 @@ final class ReplayedAgent {
     private void publish(Incident incident) {
         listeners.messages().accept(incident);
         notifier.ifPresent(each -> each.accept(incident));
+    }
+
+    WaitResults waitResults(String cluster) {
+        return cluster(cluster).incidents.waitResults();
+    }
+
+    ClusterSnapshots snapshots() {
+        return aggregation.clusters();
     }
 
     ClusterSnapshot snapshot(String cluster) {

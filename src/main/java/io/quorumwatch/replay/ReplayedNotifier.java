@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.notify.SlackPreview;
 import io.quorumwatch.notify.SteppedClock;
+import io.quorumwatch.state.WaitResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -35,6 +36,10 @@ final class ReplayedNotifier {
         advanceTo(incident.at());
         latest.put(incident.watched(), incident);
         slack.update(incident);
+    }
+
+    void accept(WaitResults waits) {
+        slack.update(waits);
     }
 
     void advanceTo(Instant time) {

@@ -40,6 +40,12 @@ public final class LocalChannel<T> {
     public static final LocalChannel<ServiceFindings.Update> FINDINGS =
             new LocalChannel<>("quorumwatch.internal.findings");
 
+    /**
+     * The incident tracker, the only sender, publishes here whenever a cluster's results have changed, and before the incident that follows
+     * from them. A message replaces the cluster's previous one. Silence means that nothing has changed.
+     */
+    public static final LocalChannel<WaitResults> WAITS = new LocalChannel<>("quorumwatch.internal.waits");
+
     private static final LocalCodec CODEC = new LocalCodec();
     private static final DeliveryOptions LOCAL =
             new DeliveryOptions().setLocalOnly(true).setCodecName(CODEC.name());

@@ -2,11 +2,17 @@ package io.quorumwatch.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.state.WaitResult;
+import io.quorumwatch.state.WaitResult.Reason;
+import io.quorumwatch.state.WaitResults;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -19,20 +25,57 @@ class WaitingConditionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "cluster-not-ready, leader-absent,   PAGE,    warning, 1",
-        "cluster-not-ready, leader-multiple, PAGE,    page,    1",
-        "member-down,       leader-absent,   PAGE,    page,    1",
-        "member-down,       quorum-margin,   WARNING, warning, 0",
-        "member-down,       member-hung,     WARNING, warning, 1"
+        "cluster-not-ready, leader-multiple, PAGE",
+        "member-down,       leader-absent,   PAGE",
+        "member-down,       member-hung,     WARNING"
     })
-    void onlyAConditionThatMayWaitFollowsTheIncident(
-            String raised, String condition, Severity severity, String label, int value) {
+    void aConditionThatCannotWaitNeedsNoResultOfTheWaits(String raised, String condition, Severity severity) {
         feed.configure(Map.of(raised, LONGER));
         feed.fires(condition, severity);
-        assertThat(feed.samples("condition_firing")).containsExactly(sample(condition, label, value));
 
-        feed.opens(new IncidentCondition(condition, null, severity, feed.now(), true, null, false, false));
         assertThat(feed.samples("condition_firing")).containsExactly(sample(condition, severity.word(), 1));
+    }
+
+    @Test
+    void aPageWarnsWhileItWaitsForAnOutage() {
+        feed.configure(Map.of("cluster-not-ready", LONGER));
+        WaitResult page = fire("leader-absent", Severity.PAGE);
+        assertThat(feed.samples("condition_firing")).containsExactly(sample("leader-absent", "page", 0));
+
+        assertThat(exported(page.asWarning(Reason.OUTAGE, Instant.MAX)))
+                .containsExactly(sample("leader-absent", "warning", 1));
+        assertThat(exported(page)).containsExactly(sample("leader-absent", "page", 1));
+    }
+
+    @Test
+    void aWarningIsZeroWhileItWaitsForAnAbsence() {
+        feed.configure(Map.of("member-down", LONGER));
+        WaitResult warning = fire("quorum-margin", Severity.WARNING);
+
+        assertThat(exported(warning.withheld(Reason.ABSENCE, Instant.MAX)))
+                .containsExactly(sample("quorum-margin", "warning", 0));
+        assertThat(exported(warning)).containsExactly(sample("quorum-margin", "warning", 1));
+    }
+
+    @Test
+    void aWaitThatOnlyOrdersMessagesLeavesNoGap() {
+        feed.configure(Map.of("cluster-not-ready", LONGER));
+        WaitResult page = fire("leader-absent", Severity.PAGE);
+
+        assertThat(exported(page.withheld(Reason.AGENT_DELAY, Instant.MAX)))
+                .containsExactly(sample("leader-absent", "page", 1));
+    }
+
+    private WaitResult fire(String condition, Severity severity) {
+        feed.fires(condition, severity);
+        return WaitResult.of(
+                MetricsFeed.verdict("acme", condition, null, VerdictState.OK, VerdictState.FIRING, feed.now(), Map.of())
+                        .withSeverity(severity));
+    }
+
+    private List<String> exported(WaitResult result) {
+        feed.ledger.update(new WaitResults("acme", List.of(result)));
+        return feed.samples("condition_firing");
     }
 
     private static String sample(String condition, String severity, int value) {

@@ -21,6 +21,9 @@ public final class EtcdModel {
     private final BitSet failedWrites = new BitSet();
     private boolean partitioned;
     private boolean hidden;
+    private boolean powerLost;
+    private boolean countsLeaderChanges;
+    private int leaderChanges;
     private int leader;
     private int electingFor;
     private int second;
@@ -29,8 +32,24 @@ public final class EtcdModel {
         stopped.add(member);
     }
 
+    /** Makes the scrapes of stopped members time out until the repair, as when their hosts are gone. */
+    public void losePower() {
+        powerLost = true;
+    }
+
     public void stopLeader() {
         stop(leader);
+    }
+
+    /** Makes the leader step down, as a brief stall does. */
+    public void depose() {
+        leader = NO_LEADER;
+        electingFor = 0;
+    }
+
+    /** Makes the members report their leader changes, which the rules on elections count. */
+    public void countLeaderChanges() {
+        countsLeaderChanges = true;
     }
 
     /** Drops all traffic between the members. */
@@ -47,6 +66,7 @@ public final class EtcdModel {
         stopped.forEach(member -> startedAt[member] = second);
         stopped.clear();
         partitioned = false;
+        powerLost = false;
     }
 
     /** Lets one second pass. */
@@ -57,6 +77,7 @@ public final class EtcdModel {
             electingFor = 0;
         } else if (leader == NO_LEADER && ++electingFor >= ELECTION_SECONDS) {
             leader = stopped.contains(second % MEMBERS) ? (second + 1) % MEMBERS : second % MEMBERS;
+            leaderChanges++;
         }
         failedWrites.set(second, leader == NO_LEADER);
     }
@@ -79,12 +100,12 @@ public final class EtcdModel {
         return second - failedWrites.previousClearBit(second);
     }
 
-    RecordedLook scrape(int member, Instant now) {
+    RecordedLook scrape(int member, Instant now, boolean extra) {
         if (hidden || stopped.contains(member)) {
-            ScrapeFailure failure = hidden ? ScrapeFailure.TIMEOUT : ScrapeFailure.REFUSED;
-            return RecordedLooks.of(1, now, now, "m" + member, failure, 0, "", false);
+            ScrapeFailure failure = hidden || powerLost ? ScrapeFailure.TIMEOUT : ScrapeFailure.REFUSED;
+            return RecordedLooks.of(1, now, now, "m" + member, failure, 0, "", extra);
         }
-        return RecordedLooks.of(1, now, now, "m" + member, null, 200, metrics(member), false);
+        return RecordedLooks.of(1, now, now, "m" + member, null, 200, metrics(member), extra);
     }
 
     private String metrics(int member) {
@@ -95,6 +116,9 @@ public final class EtcdModel {
                 "etcd_server_is_leader " + (leader == member ? 1 : 0),
                 "etcd_server_proposals_committed_total " + (1000 + second - failedWrites()),
                 "etcd_network_peer_sent_bytes_total " + (second - startedAt[member])));
+        if (countsLeaderChanges) {
+            lines.add("etcd_server_leader_changes_seen_total " + leaderChanges);
+        }
         for (int peer = 0; peer < MEMBERS; peer++) {
             if (peer != member) {
                 int linked = partitioned || stopped.contains(peer) ? 0 : 1;

@@ -6,12 +6,10 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.RecordingIndex;
 import io.quorumwatch.testing.TestClusters;
@@ -20,7 +18,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -51,9 +48,9 @@ class LongerWaitsRecordingsTest {
     @ParameterizedTest
     @MethodSource("recordings")
     void aLongerPeriodMakesNothingEarlierAndDelaysOnlyItsOwnFault(String recording) throws IOException {
-        FirstTimes usual = replay(recording, Map.of());
-        FirstTimes outage = replay(recording, period(Condition.CLUSTER_NOT_READY, Duration.ofSeconds(90)));
-        FirstTimes absence = replay(recording, period(Condition.MEMBER_DOWN, Duration.ofMinutes(20)));
+        FirstTimes usual = replay(recording, Duration.ZERO, Duration.ZERO);
+        FirstTimes outage = replay(recording, Duration.ofSeconds(90), Duration.ZERO);
+        FirstTimes absence = replay(recording, Duration.ZERO, Duration.ofMinutes(20));
 
         assertSoftly(softly -> {
             softly.assertThat(outage.message)
@@ -70,15 +67,12 @@ class LongerWaitsRecordingsTest {
         });
     }
 
-    private static Map<String, ThresholdOverride> period(Condition condition, Duration period) {
-        return Map.of(condition.key(), new ThresholdOverride(true, period, null, null, null, null));
-    }
-
-    private static FirstTimes replay(String recording, Map<String, ThresholdOverride> added) throws IOException {
+    private static FirstTimes replay(String recording, Duration outageWait, Duration absenceWait) throws IOException {
         Path directory = RecordingIndex.DIRECTORY.resolve(recording);
         AgentConfig config = TestClusters.loadAll(directory.resolve(RecordingFiles.CONFIG));
-        List<ClusterConfig> clusters =
-                config.clusters().stream().map(each -> with(each, added)).toList();
+        List<ClusterConfig> clusters = config.clusters().stream()
+                .map(each -> new Settings(each.pollEvery(), Duration.ZERO, outageWait, absenceWait).applyTo(each))
+                .toList();
         Map<String, WatchPlan> plans = clusters.stream()
                 .collect(Collectors.toMap(
                         ClusterConfig::name, each -> PROFILES.profile(each).plan(each)));
@@ -92,23 +86,6 @@ class LongerWaitsRecordingsTest {
             }
         });
         return times;
-    }
-
-    private static ClusterConfig with(ClusterConfig cluster, Map<String, ThresholdOverride> added) {
-        Map<String, ThresholdOverride> thresholds = new HashMap<>(cluster.thresholds());
-        thresholds.putAll(added);
-        return new ClusterConfig(
-                cluster.name(),
-                cluster.profile(),
-                cluster.pollEvery(),
-                cluster.scrapeTimeout(),
-                cluster.critical(),
-                cluster.parameters(),
-                thresholds,
-                cluster.members(),
-                cluster.discover(),
-                cluster.options(),
-                cluster.userProfile());
     }
 
     /** When each kind of notification first came; {@link Instant#MAX} for never. */

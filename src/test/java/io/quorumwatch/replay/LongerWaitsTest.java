@@ -8,6 +8,9 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.state.WaitResult.Delay;
+import io.quorumwatch.state.WaitResult.Reason;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -142,6 +145,70 @@ class LongerWaitsTest {
         etcd.repair();
         run(60);
         assertThat(evaluation.incident().resolved()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'member-down: 5m', false", "'member-down: {warning: 5m, clear-after: 1m}', true"})
+    void onlyClearAfterLengthensTheRecoveryOfAnAbsence(String thresholds, boolean stillFires) {
+        watch(thresholds);
+        etcd.stop(2);
+        run(310);
+        assertThat(isMemberDown()).isTrue();
+        etcd.repair();
+        run(7);
+
+        assertThat(isMemberDown()).isEqualTo(stillFires);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, true", "140, false"})
+    void aFailureSoonAfterARecoveryDoesNotWait(int upSeconds, boolean fires) {
+        watch(ABSENCE);
+        etcd.stop(2);
+        run(310);
+        etcd.repair();
+        run(upSeconds);
+        assertThat(isMemberDown()).isFalse();
+        etcd.stop(2);
+        run(4);
+
+        assertThat(isMemberDown()).isEqualTo(fires);
+    }
+
+    @Test
+    void eachWaitHasItsReasonAndItsEnd() {
+        watch(OUTAGE + ", " + ABSENCE);
+        Instant stoppedAt = now.plusSeconds(1);
+        etcd.stop(2);
+        run(60);
+        assertThat(delay("member-down")).isEqualTo(new Delay(Reason.ABSENCE, stoppedAt.plusSeconds(300)));
+        assertThat(delay("quorum-margin").reason()).isEqualTo(Reason.ABSENCE);
+
+        etcd.stop(1);
+        run(60);
+        Delay outage = delay("quorum-lost");
+        assertThat(outage.reason()).isEqualTo(Reason.OUTAGE);
+        run((int) Duration.between(now, outage.until()).toSeconds() - 1);
+        assertThat(hasPaged()).isFalse();
+        run(3);
+        assertThat(hasPaged()).isTrue();
+    }
+
+    private Delay delay(String condition) {
+        return evaluation.agent().waitResults("kv").results().stream()
+                .filter(each -> each.verdict().condition().equals(condition))
+                .findFirst()
+                .orElseThrow()
+                .delay();
+    }
+
+    private boolean isMemberDown() {
+        return evaluation
+                .agent()
+                .snapshots()
+                .verdicts("kv")
+                .verdict("member-down", "m2")
+                .firing();
     }
 
     @Test

@@ -63,8 +63,16 @@ public final class ModelEvaluation {
     }
 
     public void scrape(EtcdModel etcd, int member, Instant now) {
+        scrape(etcd, member, now, false);
+    }
+
+    void scrape(EtcdModel etcd, int member, Instant now, boolean extra) {
         agent.advanceTo(now);
-        agent.accept(cluster.read(etcd.scrape(member, now)));
+        agent.accept(cluster.read(etcd.scrape(member, now, extra)));
+    }
+
+    ReplayedAgent agent() {
+        return agent;
     }
 
     public void useWindow(Maintenance window) {

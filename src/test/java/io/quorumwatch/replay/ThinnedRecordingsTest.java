@@ -1,0 +1,194 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.RecordingIndex;
+import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Replays recordings with only the scrapes that a longer interval would make, and compares the pages with the pinned ones. Each recording
+ * gets the longest interval that its outage outlasts. A build replays a third of them; {@code -Drecordings=.} replays all.
+ */
+@Tag("simulation")
+@Execution(ExecutionMode.CONCURRENT)
+class ThinnedRecordingsTest {
+
+    private static final CheckedCases CHECKED = new CheckedCases();
+    private static final Profiles PROFILES = Profiles.load();
+    private static final List<Integer> INTERVALS = List.of(60, 30, 20, 10, 6);
+
+    /** Each of these needs a rule of its own for long intervals, so every build replays them. */
+    private static final Set<String> REGRESSIONS = Set.of(
+            "etcd/leader-pause",
+            "etcd/three-rolling-restarts",
+            "patroni/disks-full",
+            "vault/full-disk",
+            "vault/killed-leader");
+
+    /** The log advances between the remaining scrapes, so they show service. These outages page late, or only warn. */
+    private static final Set<String> INTERMITTENT =
+            Set.of("etcd/all-disks-slow", "etcd/list-storm", "vault/audit-path-missing");
+
+    /** The remaining scrapes miss the closed port that proves an orderly stop, so the former primary may still run. */
+    private static final Set<String> UNSEEN_STOPS = Set.of("patroni/clean-reboot");
+
+    static Stream<Arguments> cases() {
+        return RecordingIndex.entries().stream()
+                .map(RecordingIndex.Entry::name)
+                .filter(ThinnedRecordingsTest::isSelected)
+                .flatMap(ThinnedRecordingsTest::cases);
+    }
+
+    private static boolean isSelected(String recording) {
+        String pattern = System.getProperty("recordings");
+        return pattern == null
+                ? recording.hashCode() % 3 == 0 || REGRESSIONS.contains(recording)
+                : Pattern.compile(pattern).matcher(recording).find();
+    }
+
+    private static Stream<Arguments> cases(String recording) {
+        List<ClusterConfig> clusters = configOf(recording).clusters();
+        if (clusters.size() != 1) {
+            return Stream.empty();
+        }
+        long own = clusters.get(0).pollEvery().toSeconds();
+        PinnedPages pinned = PinnedPages.of(recording);
+        return INTERVALS.stream()
+                .filter(each -> each > own && each % own == 0 && 4L * each <= pinned.length())
+                .filter(each -> !pinned.pagesForOutage() || pinned.outageOutlastsPageBy(2L * each))
+                .limit(1)
+                .map(each -> Arguments.of(recording, each));
+    }
+
+    @AfterAll
+    static void report() {
+        System.out.println(CHECKED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("cases")
+    void thePromisesHoldAtALongerInterval(String recording, int interval) throws IOException {
+        Settings drawn = Settings.draw(Duration.ofSeconds(interval), new Random(recording.hashCode() + interval));
+        PinnedPages pinned = PinnedPages.of(recording);
+
+        SettingsOutcome outcome = replay(recording, drawn.withoutWaits());
+
+        if (INTERMITTENT.contains(recording) || UNSEEN_STOPS.contains(recording)) {
+            CHECKED.add("known exceptions");
+            return;
+        }
+        if (pinned.pagesForOutage()) {
+            CHECKED.add("pages by T plus two intervals");
+            long bound = pinned.firstPage() + 2L * interval + 1;
+            assertThat(outcome.wakes())
+                    .as("%s by %d s: %s", drawn, bound, outcome)
+                    .anyMatch(each -> outcome.second(each) <= bound);
+        } else if (!pinned.pages()) {
+            CHECKED.add("no page without a pinned one");
+            assertThat(outcome.wakes()).as("%s: %s", drawn, outcome).isEmpty();
+        }
+        if (pinned.isQuietAbsence()) {
+            CHECKED.add("one absent member is quiet");
+            assertThat(outcome.chat).as("%s: %s", drawn, outcome).isEmpty();
+        }
+        if (drawn.waitsLonger() && !outcome.history.isEmpty()) {
+            SettingsOutcome waiting = replay(recording, drawn);
+            CHECKED.add(outcome.wakes().isEmpty() ? "a longer wait, without a wake" : "a longer wait, with a wake");
+            assertThat(waiting.wakes())
+                    .as("%s: %s\nwithout the waits: %s", drawn, waiting, outcome)
+                    .hasSizeLessThanOrEqualTo(outcome.wakes().size());
+        }
+    }
+
+    private static AgentConfig configOf(String recording) {
+        return TestClusters.loadAll(RecordingIndex.DIRECTORY.resolve(recording).resolve(RecordingFiles.CONFIG));
+    }
+
+    private static SettingsOutcome replay(String recording, Settings settings) throws IOException {
+        Path directory = RecordingIndex.DIRECTORY.resolve(recording);
+        AgentConfig config = configOf(recording);
+        ClusterConfig recorded = config.clusters().get(0);
+        Observer observer = new Observer(recorded.name());
+        Predicate<RecordedLook> schedule = new Schedule(settings, recorded.pollEvery());
+        Replay replay = new Replay(List.of(settings.applyTo(recorded)), PROFILES, Replay.Sight.ALL);
+        replay.declare(config.maintenance());
+        replay.showAgents(observer::start);
+        replay.keepOnly(scrape -> {
+            observer.outcome.advanceTo(scrape.answeredAt());
+            return schedule.test(scrape);
+        });
+        replay.showStates(state -> observer.outcome.check(state.reading().answeredAt()));
+        replay.play(directory, message -> {
+            if (message instanceof Incident incident) {
+                observer.outcome.accept(incident);
+            }
+        });
+        SettingsOutcome outcome = observer.outcome;
+        CHECKED.add("the metrics agree with the incident");
+        if (outcome.reportedStoppedMajority) {
+            CHECKED.add("health agrees that a majority has stopped");
+        }
+        assertThat(outcome.violations).as("%s: %s", settings, outcome).isEmpty();
+        return outcome;
+    }
+
+    private static final class Observer {
+        private final String cluster;
+        SettingsOutcome outcome;
+
+        Observer(String cluster) {
+            this.cluster = cluster;
+        }
+
+        void start(ReplayedAgent agent) {
+            outcome = new SettingsOutcome(agent, agent.state(cluster).plan(), agent.now());
+        }
+    }
+
+    /** Keeps each member's first scrape, its extra ones, and the one nearest to each tick. */
+    private static final class Schedule implements Predicate<RecordedLook> {
+        private final Settings settings;
+        private final Duration tolerance;
+        private final Map<String, Long> lastTick = new HashMap<>();
+        private Instant origin;
+
+        Schedule(Settings settings, Duration recordedInterval) {
+            this.settings = settings;
+            tolerance = recordedInterval.dividedBy(2);
+        }
+
+        @Override
+        public boolean test(RecordedLook scrape) {
+            if (origin == null) {
+                origin = scrape.askedAt().plus(settings.phase()).minus(tolerance);
+            }
+            long tick = Math.floorDiv(
+                    Duration.between(origin, scrape.askedAt()).toMillis(),
+                    settings.interval().toMillis());
+            return scrape.extra() || !Long.valueOf(tick).equals(lastTick.put(scrape.member(), tick));
+        }
+    }
+}
