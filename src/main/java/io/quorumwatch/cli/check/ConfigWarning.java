@@ -39,6 +39,7 @@ public record ConfigWarning(String key, String reason, String text) {
         warnings.addAll(RoutingWarnings.of(config));
         warnings.addAll(TemplateWarnings.of(config));
         warnings.addAll(SignalWarnings.of(config));
+        warnings.addAll(IntervalWarnings.of(config));
         if (config.fleet() != null && config.fleet().insecurePlaintext()) {
             warnings.add(new ConfigWarning(
                     "fleet.insecure-plaintext", "plaintext", "fleet state is neither authenticated nor encrypted"));
@@ -158,6 +159,7 @@ public record ConfigWarning(String key, String reason, String text) {
                 .forEach(warning -> LOGGER.atWarn()
                         .addKeyValue("key", warning.key)
                         .addKeyValue("reason", warning.reason)
+                        .addKeyValue("detail", warning.text)
                         .log("setting_warning"));
     }
 }

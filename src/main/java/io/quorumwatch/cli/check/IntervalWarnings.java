@@ -1,0 +1,53 @@
+package io.quorumwatch.cli.check;
+
+import io.quorumwatch.catalogue.Cadence;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.DurationText;
+import io.quorumwatch.health.LongerWaits;
+import io.quorumwatch.profile.Profiles;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Says what a long scrape interval costs. Clusters with the same cost share one warning. */
+final class IntervalWarnings {
+
+    private static final Duration LONG_INTERVAL = Duration.ofSeconds(15);
+
+    private IntervalWarnings() {}
+
+    static List<ConfigWarning> of(AgentConfig config) {
+        Map<String, List<String>> clustersByCost = new LinkedHashMap<>();
+        for (ClusterConfig cluster : config.clusters()) {
+            if (cluster.pollEvery().compareTo(LONG_INTERVAL) > 0) {
+                WatchPlan plan = Profiles.load().profile(cluster).plan(cluster);
+                if (plan.cadence().isSlow()) {
+                    clustersByCost
+                            .computeIfAbsent(cost(plan), text -> new ArrayList<>())
+                            .add(cluster.name());
+                }
+            }
+        }
+        List<ConfigWarning> warnings = new ArrayList<>();
+        clustersByCost.forEach((cost, clusters) -> warnings.add(new ConfigWarning(
+                clusters.get(0) + ".poll-every",
+                "long_interval",
+                cost + (clusters.size() == 1 ? "" : "; this applies to " + clusters.size() + " clusters"))));
+        return warnings;
+    }
+
+    private static String cost(WatchPlan plan) {
+        Cadence cadence = plan.cadence();
+        Duration usual = Collections.max(
+                List.of(cadence.electionTime().plus(LongerWaits.PROVEN_OUTAGE_PERIOD), LongerWaits.forOutage(plan)));
+        Duration delay = cadence.interval().multipliedBy(2);
+        return "with a scrape interval of " + DurationText.format(cadence.interval()) + ", an outage can last about "
+                + DurationText.format(usual.plus(delay)) + " without a page, which is " + DurationText.format(delay)
+                + " longer than with the default of " + DurationText.format(cadence.usual());
+    }
+}
