@@ -26,8 +26,6 @@ final class RestartConditions {
     private static final Set<Concern> VITAL =
             Set.of(Concern.LEADER, Concern.BOND, Concern.RAFT, Concern.MEMBER, Concern.WATCHER);
 
-    private static final String PUBLISHER_ROLE = "client";
-
     private final WatchPlan plan;
     private final List<Verdict> verdicts;
     private final Instant now;
@@ -107,14 +105,15 @@ final class RestartConditions {
         return Runbook.of(plan.catalogue()).isDataAtRisk(verdict.condition());
     }
 
-    /** A publisher needs a restart to take the right universe. Any other escalation may need its process as evidence. */
+    /** A publisher, which service does not need, must restart to take the right universe. Any other escalation may need its process as evidence. */
     private boolean isOwnWrongUniverse(String member, Verdict verdict) {
         return Condition.ESCALATION.isOf(verdict)
                 && member.equals(verdict.subject())
                 && verdict.texts("kinds").equals(List.of(EventKind.WRONG_UNIVERSE.word()))
+                && !plan.inCommittee(member)
                 && plan.members().stream()
-                        .anyMatch(each ->
-                                each.name().equals(member) && each.role().equals(PUBLISHER_ROLE));
+                        .anyMatch(each -> each.name().equals(member)
+                                && !plan.serviceNeeds().roles().contains(each.role()));
     }
 
     private List<Verdict> select(String member, Predicate<Verdict> tolerated, Predicate<Verdict> filter) {
