@@ -22,6 +22,7 @@ import io.quorumwatch.notify.MessagePromises;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.etcd.DataLossPromiseTest;
 import io.quorumwatch.replay.AdviceChange;
+import io.quorumwatch.replay.AgreementPromise;
 import io.quorumwatch.replay.ApprovalPromise;
 import io.quorumwatch.replay.CheckedReplays;
 import io.quorumwatch.replay.HealthChange;
@@ -148,6 +149,7 @@ class IncidentPromisesTest {
         PinnedResults pinned = new PinnedResults();
         ServicePromises promises = new ServicePromises(recording);
         ReadinessPromise readiness = new ReadinessPromise();
+        AgreementPromise agreement = new AgreementPromise();
         MessagePromises messages = new MessagePromises(config.clusters().stream()
                 .map(cluster -> PROFILES.profile(cluster).plan(cluster))
                 .toList());
@@ -221,6 +223,7 @@ class IncidentPromisesTest {
                 incidents.add(incident);
                 promises.add(incident);
                 readiness.add(incident);
+                agreement.add(incident);
                 messages.add(incident);
                 unchecked.add(incident);
             }
@@ -234,6 +237,7 @@ class IncidentPromisesTest {
         CAUSES.add(recording, incidents);
         pinned.verify(recording);
         SCORE.add(recording, messages.verify());
+        assertThat(agreement.violations()).as("%s", recording).isEmpty();
         return Replayed.of(published, healthChanges, adviceChanges);
     }
 

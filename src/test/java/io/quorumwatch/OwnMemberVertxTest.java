@@ -243,7 +243,7 @@ class OwnMemberVertxTest {
         world.run(30);
 
         assertThat(world.incident().summary())
-                .startsWith("orders is down: the leader n1 is applying no committed entries");
+                .startsWith("orders is down: the applied index of the leader n1 is not moving");
         assertThat(world.advice("n1").getBoolean("safe")).isFalse();
     }
 }

@@ -75,7 +75,7 @@ class RaftGroupVertxTest {
             assertThat(world.statuses).containsOnly(HealthStatus.NOT_READY);
             assertThat(world.incident().severity()).isEqualTo(Severity.PAGE);
             assertThat(world.incident().summary())
-                    .startsWith("orders is down: the leader n1 is applying no committed entries");
+                    .startsWith("orders is down: the applied index of the leader n1 is not moving");
             assertThat(world.step()).startsWith("Take a thread dump of n1, then restart n1.");
             assertThat(world.advice("n1").getMap()).containsEntry("reason", "recommended");
             assertThat(world.advice("n2").getMap()).containsEntry("safe", false);

@@ -71,7 +71,9 @@ public record IncidentFact(
         /** Their fault has ended as the detail says, in the words of its runbook. */
         ENDED,
         /** The member was stopped for the cause in the detail, which a plain start would bring back. It has not rejoined since. The peers led beside it. */
-        FENCED;
+        FENCED,
+        /** A scrape or check has rejected their certificate, with the error in the detail. */
+        CERTIFICATE_REJECTED;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {

@@ -105,7 +105,7 @@ public enum Condition implements ConditionSpec {
             Concern.RAFT,
             seconds(10),
             seconds(20),
-            "a member does not apply committed entries",
+            "the applied index of a member has not moved",
             "Client requests fail"),
     NO_SERVING_MEMBER(Concern.RAFT, seconds(10), seconds(20), "no member serves clients", "Client requests fail"),
     MEMBER_NOT_SERVING(

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
@@ -58,6 +59,9 @@ final class IncidentFacts {
 
     private static final Set<RequestFailure.Kind> NO_RESPONSE = EnumSet.of(
             RequestFailure.Kind.TIMEOUT, RequestFailure.Kind.CONNECT_TIMEOUT, RequestFailure.Kind.UNREACHABLE);
+
+    private static final Set<TlsFault> OF_CERTIFICATE =
+            EnumSet.of(TlsFault.EXPIRED, TlsFault.NOT_YET_VALID, TlsFault.UNTRUSTED, TlsFault.WRONG_NAME);
 
     private final CaseFile file;
     private final ClusterState state;
@@ -286,6 +290,8 @@ final class IncidentFacts {
         if (error != null) {
             facts.add(new IncidentFact(Kind.ERROR, name, List.of(), null, error));
         }
+        certificateError(Objects.requireNonNull(state.member(member.member())))
+                .ifPresent(text -> facts.add(new IncidentFact(Kind.CERTIFICATE_REJECTED, name, List.of(), null, text)));
         String fatal = ProcessFacts.exitError(file, member.member(), now);
         if (fatal != null) {
             facts.add(new IncidentFact(Kind.FATAL_ERROR, name, List.of(), null, fatal));
@@ -317,6 +323,15 @@ final class IncidentFacts {
                 .flatMap(check -> Stream.ofNullable(check.error()))
                 .findFirst()
                 .orElse(latest == null ? null : latest.complaint());
+    }
+
+    private static Optional<String> certificateError(ObservedMember member) {
+        return Stream.concat(
+                        Stream.ofNullable(member.connectionFailure()),
+                        member.checks().stream().flatMap(check -> Stream.ofNullable(check.cause())))
+                .filter(failure -> !failure.kind().isLocal() && OF_CERTIFICATE.contains(failure.tls()))
+                .map(RequestFailure::message)
+                .findFirst();
     }
 
     /** Covers the missing links with few facts, by starting from the member that lacks the most. */

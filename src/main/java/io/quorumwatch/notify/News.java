@@ -68,13 +68,21 @@ public record News(Set<String> current, Set<String> latest, List<String> earlier
                 .toList();
     }
 
+    /** Whether a disruptive step no longer applies. A restart that the message did not show is left out, since it needs an approval anyway. */
+    public boolean withdrawsStep() {
+        return latest.stream()
+                .anyMatch(key -> Statement.kindOf(key) == Statement.DISRUPTIVE_STEP
+                        && !current.contains(key)
+                        && !SituationStatements.isImpliedRestart(key, this));
+    }
+
     /** Whether the latest message made a statement of this kind that still holds. */
     boolean stillSays(Statement kind) {
         return latest.stream().anyMatch(key -> Statement.kindOf(key) == kind && current.contains(key));
     }
 
     /** Whether it makes a statement of this kind that the latest message did not. */
-    boolean adds(Statement kind) {
+    public boolean adds(Statement kind) {
         return current.stream().anyMatch(key -> Statement.kindOf(key) == kind && !latest.contains(key));
     }
 

@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A new guess, or a symptom that comes or goes, is no news. A person gets only what changes their work: a higher severity, an outage, a
  * further failed member, a risk to data, a new action, a withdrawn disruptive step, and the end of an outage, a page or the incident.
- * Another situation counts only if it comes so {@linkplain #LATER_FAULT late} that it is another fault. Where an update wakes
- * nobody, a person also gets the step that remains when the member of the previous one has returned.
+ * Another situation counts only if it comes so {@linkplain #LATER_FAULT late} that it is another fault, or if it is the
+ * first proven cause after a step that only said to read a log. Where an update wakes nobody, a person also gets the step that remains when
+ * the member of the previous one has returned.
  *
  * @param everyChange whether the receiver gets every change at once, because it groups and delays them by itself
  * @param forPeople whether the receiver shows only the short message
@@ -129,6 +130,11 @@ record NewsRule(
         SituationStatements.carriedOut(content)
                 .filter(key -> !current.contains(key))
                 .forEach(latest::remove);
+        // Where a procedure restarts one member after the other, the first restart can end the need for the rest.
+        if (SituationStatements.restartsUnderWay(content)
+                .anyMatch(key -> SituationStatements.isImpliedRestart(key, known))) {
+            latest.removeIf(key -> !current.contains(key) && SituationStatements.isImpliedRestart(key, known));
+        }
         return new News(known.current(), latest, known.earlier());
     }
 
@@ -240,7 +246,7 @@ record NewsRule(
             // A page that could only say "is down" has given the person nothing to work on yet.
             case FIRST_STEP ->
                 news.stillSays(Statement.OUTAGE) && news.latest().contains(GENERAL_STEP) ? GATHERING : null;
-            case DISRUPTIVE_STEP, ROUTINE, TYPED, ABSENT, AWAITED -> null;
+            case DISRUPTIVE_STEP, LOG_STEP, STOPPED, NO_FAULT, ROUTINE, TYPED, ABSENT, AWAITED -> null;
         };
     }
 
@@ -260,7 +266,7 @@ record NewsRule(
         Duration confirmation = news.current().contains(GENERAL_STEP) ? CONFIRMATION.multipliedBy(2) : CONFIRMATION;
         return switch (kind) {
             case DISRUPTIVE_STEP ->
-                SituationStatements.mayBeUnderWay(key, alert.content()) ? NEXT_SCRAPES : Duration.ZERO;
+                SituationStatements.mayBeUnderWay(key, news, alert.content()) ? NEXT_SCRAPES : Duration.ZERO;
             case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? (forPeople ? null : STABILITY) : confirmation;
             case SEVERITY ->
                 forPeople && key.equals(Statement.SEVERITY.key(Severity.CRITICAL.word())) ? null : confirmation;
@@ -272,7 +278,18 @@ record NewsRule(
                                 && SituationStatements.leavesAnotherStep(key, news)
                         ? CONFIRMATION
                         : null;
-            case CHANGED, ABSENT, ABSENT_AGAIN, LINGERING, FIRST_STEP, ACTION, DATA, ROUTINE, TYPED -> null;
+            case LOG_STEP -> SituationStatements.hasFirstProvenCause(news) ? GATHERING : null;
+            case CHANGED,
+                    STOPPED,
+                    NO_FAULT,
+                    ABSENT,
+                    ABSENT_AGAIN,
+                    LINGERING,
+                    FIRST_STEP,
+                    ACTION,
+                    DATA,
+                    ROUTINE,
+                    TYPED -> null;
         };
     }
 

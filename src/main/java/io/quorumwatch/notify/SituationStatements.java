@@ -9,18 +9,20 @@ import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a person's message says of its situations. The statements follow from rows and actions, so that wording is never news. */
 final class SituationStatements {
 
     private static final Set<Statement> OF_THE_STEP =
-            Set.of(Statement.FIRST_STEP, Statement.ACTION, Statement.DISRUPTIVE_STEP);
+            Set.of(Statement.FIRST_STEP, Statement.ACTION, Statement.DISRUPTIVE_STEP, Statement.LOG_STEP);
 
     private static final String RUN = Statement.ACTION.key(describe(Action.Kind.RUN, ""));
 
@@ -49,6 +51,9 @@ final class SituationStatements {
                     keys.add(Statement.MEMBER.key(each.cause()));
                 }
             }
+            if (each.cause().equals(Cause.MEMBER_STOPPED)) {
+                each.subjects().forEach(subject -> keys.add(Statement.STOPPED.key(subject)));
+            }
             // A step is not withdrawn while any row still gives it.
             disruptions(each, known).filter(known::contains).forEach(keys::add);
         }
@@ -71,6 +76,9 @@ final class SituationStatements {
             keys.add(Statement.DISRUPTIVE_STEP.key(leading.cause()));
         }
         summary.dataConditions().map(Statement.DATA::key).forEach(keys::add);
+        if (new MessageComposer(summary).showsNoFault()) {
+            keys.add(Statement.NO_FAULT.key(""));
+        }
         return keys;
     }
 
@@ -89,9 +97,27 @@ final class SituationStatements {
                         .flatMap(SituationStatements::describe);
         return Stream.of(
                         Stream.of(given).filter(key -> step != null),
+                        Stream.of(Statement.LOG_STEP.key("")).filter(key -> !leading.proven() && onlyReadsLogs(step)),
                         actions.map(Statement.ACTION::key),
                         disruptions(leading, known).filter(key -> leading.disruptive()))
                 .flatMap(keys -> keys);
+    }
+
+    private static boolean onlyReadsLogs(@Nullable FirstStep step) {
+        return step != null
+                && !step.actions().isEmpty()
+                && step.actions().stream()
+                        .allMatch(action -> action.kind() == Action.Kind.INSPECT
+                                && action.aspects().equals(List.of(Action.Aspect.LOG)));
+    }
+
+    /** Whether the step is now that of a proven cause which no recent message has named, and which is more than routine work. */
+    static boolean hasFirstProvenCause(News news) {
+        return presentStep(news).stream()
+                .map(step -> Statement.CAUSE.key(Statement.subjectOf(step)))
+                .anyMatch(cause -> news.current().contains(cause)
+                        && !news.earlier().contains(cause)
+                        && !news.current().contains(Statement.ROUTINE.key(cause)));
     }
 
     /** The disruptive steps that would restart the members which are down, stop the fenced ones, or stop or restart those that have just restarted. */
@@ -99,9 +125,7 @@ final class SituationStatements {
         Instant recently = content.at().minus(NewsRule.CONFIRMATION);
         List<Action> done = new ArrayList<>();
         for (IncidentFact fact : content.facts()) {
-            if (fact.kind() == IncidentFact.Kind.REFUSING) {
-                done.add(Action.of(Action.Kind.RESTART, fact.members()));
-            } else if (fact.kind() == IncidentFact.Kind.FENCED) {
+            if (fact.kind() == IncidentFact.Kind.FENCED) {
                 done.add(Action.of(Action.Kind.STOP, fact.members()));
             } else if (fact.kind() == IncidentFact.Kind.RESTARTED
                     && fact.since() != null
@@ -110,11 +134,30 @@ final class SituationStatements {
                 done.add(Action.of(Action.Kind.STOP, fact.members()));
             }
         }
-        return done.stream().flatMap(SituationStatements::describe).map(Statement.DISRUPTIVE_STEP::key);
+        return Stream.concat(
+                restartsUnderWay(content),
+                done.stream().flatMap(SituationStatements::describe).map(Statement.DISRUPTIVE_STEP::key));
+    }
+
+    /** The disruptive steps that would restart the members which are down. */
+    static Stream<String> restartsUnderWay(Incident content) {
+        return content.facts().stream()
+                .filter(fact -> fact.kind() == IncidentFact.Kind.REFUSING)
+                .flatMap(fact -> describe(Action.of(Action.Kind.RESTART, fact.members())))
+                .map(Statement.DISRUPTIVE_STEP::key);
+    }
+
+    /** Whether the reader may have just begun the disruptive step, or another restart of the same procedure. */
+    static boolean mayBeUnderWay(String key, News news, Incident content) {
+        return restartsLostMember(key, content)
+                || (isImpliedRestart(key, news)
+                        && news.latest().stream()
+                                .anyMatch(
+                                        other -> isImpliedRestart(other, news) && restartsLostMember(other, content)));
     }
 
     /** Whether the disruptive step restarts a member that its peers have just lost, while nothing is wrong with any other. */
-    static boolean mayBeUnderWay(String key, Incident content) {
+    private static boolean restartsLostMember(String key, Incident content) {
         String restart = Statement.DISRUPTIVE_STEP.key(describe(Action.Kind.RESTART, List.of())) + " ";
         if (!key.startsWith(restart)) {
             return false;
@@ -193,6 +236,12 @@ final class SituationStatements {
                 .filter(key -> Statement.kindOf(key) == step)
                 .map(key -> fault.key(Statement.subjectOf(key)))
                 .anyMatch(key -> news.current().contains(key) && news.latest().contains(key));
+    }
+
+    /** Whether the disruptive step is a restart that only the full procedure has, and not the latest message itself. */
+    static boolean isImpliedRestart(String key, News news) {
+        return key.startsWith(Statement.DISRUPTIVE_STEP.key(describe(Action.Kind.RESTART, "")))
+                && wasOnlyImplied(Statement.subjectOf(key), news.latest());
     }
 
     /** Identifies the present step. */

@@ -39,6 +39,12 @@ public enum Statement {
     ACTION,
     /** A person's message reports this risk to data. */
     DATA,
+    /** A person's step is only to read a log, because no cause is proven. */
+    LOG_STEP,
+    /** A person's message says that this member has stopped, or refuses connections. */
+    STOPPED,
+    /** A person's message would say that the cluster shows no fault. */
+    NO_FAULT,
     /** This member does not respond. */
     ABSENT,
 

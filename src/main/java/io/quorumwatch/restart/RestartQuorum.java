@@ -17,7 +17,6 @@ import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
 import io.quorumwatch.state.picture.Change;
-import io.quorumwatch.state.picture.Presence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -376,7 +375,7 @@ final class RestartQuorum {
 
     private boolean isHiddenTarget(ObservedMember member) {
         return member.equals(target)
-                && state.picture(now).presence(member.name()).has(Presence.Witness.PEERS_LINKED);
+                && state.picture(now).presence(member.name()).mayBeLinked();
     }
 
     private static boolean mayBeLinked(ObservedMember member, ObservedMember peer) {

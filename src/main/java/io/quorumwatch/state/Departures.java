@@ -5,6 +5,7 @@ import io.quorumwatch.config.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -71,9 +72,14 @@ public record Departures(Map<String, Instant> leftAt) {
         if (!before.listed() || !after.listed()) {
             return false;
         }
-        return before.voters().contains(member)
-                ? !after.voters().contains(member) && after.votes() == before.votes() - 1
-                : after.removed().contains(member) && !before.removed().contains(member);
+        if (!before.voters().contains(member)) {
+            return after.removed().contains(member) && !before.removed().contains(member);
+        }
+        List<String> left = before.voters().stream()
+                .filter(name -> !after.voters().contains(name))
+                .toList();
+        // In a swap, another voter takes its place in the same change.
+        return left.equals(List.of(member)) && after.votes() >= before.votes() - 1;
     }
 
     private static boolean hadFailed(Serving serving, Instant now) {

@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Finds when clients began to fail, which is often before any member reports a fault. Immutable.
  *
  * @param leader the leader at the latest proof of service
- * @param committedAt the latest commit that a follower or a write check has shown
+ * @param committedAt the latest commit that a follower, a write check or a leader that needs no follower has shown
  * @param pause the latest gap between two commits. A follower can show the next leader's commits before that leader is scraped
  * @param soundAt when that leader last responded without a fault
  */
@@ -27,6 +28,9 @@ record FailureOnset(
 
     static final FailureOnset NONE = new FailureOnset(null, Instant.MIN, null, Instant.MIN);
 
+    /** The signal of a follower that commits wait for. */
+    private static final String SYNCHRONOUS = "synchronous";
+
     /** A time without commits. */
     record Pause(Instant from, Instant until) {}
 
@@ -34,7 +38,9 @@ record FailureOnset(
     FailureOnset served(ClusterState cluster, Instant now) {
         ObservedMember current = cluster.lastLeader();
         String name = current == null ? null : current.name();
-        Instant at = Instants.later(committedAt, followerCommits(cluster, name) ? now : lastWrite(cluster));
+        Instant at = Instants.later(
+                committedAt,
+                followerCommits(cluster, name) || commitsAlone(cluster, current) ? now : lastWrite(cluster));
         boolean paused = at.isAfter(committedAt.plus(cluster.plan().staleAfter()));
         boolean sound = current != null
                 && current.up()
@@ -115,6 +121,18 @@ record FailureOnset(
 
     private static Duration longestFailover(ClusterState cluster) {
         return LinkGraph.lossShowsWithin(cluster.plan()).plus(cluster.plan().electionAllowance());
+    }
+
+    /** Whether the reading shows writes on a primary that waits for no replica. Replicas that stall are then no outage. */
+    private static boolean commitsAlone(ClusterState cluster, @Nullable ObservedMember leader) {
+        return leader != null
+                && leader.name().equals(cluster.reading().member())
+                && leader.up()
+                && leader.increase(Signal.COMMIT_INDEX) > 0
+                && cluster.topology() == Topology.EXTERNAL
+                && !(leader.signals().get(Signal.CONFIRMATIONS_NEEDED) > 0)
+                && cluster.members().stream()
+                        .noneMatch(member -> member.signals().isTrue(SYNCHRONOUS));
     }
 
     private static boolean followerCommits(ClusterState cluster, @Nullable String leader) {

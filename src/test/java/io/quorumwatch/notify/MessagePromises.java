@@ -30,10 +30,13 @@ public final class MessagePromises {
 
     private final Simulation world = new Simulation(1);
     private final List<HealthChange> health = new ArrayList<>();
+    private final List<Incident> incidents = new ArrayList<>();
+    private final Collection<WatchPlan> plans;
     private final Map<String, Instant> pagedAt = new HashMap<>();
     private @Nullable Instant start;
 
     public MessagePromises(Collection<WatchPlan> plans) {
+        this.plans = plans;
         plans.forEach(world::watch);
     }
 
@@ -45,6 +48,7 @@ public final class MessagePromises {
     public void add(Incident incident) {
         advanceTo(incident.at());
         world.publish(incident);
+        incidents.add(incident);
         if (incident.conditions().stream()
                 .anyMatch(each -> each.firing()
                         && each.heldBackBy() == null
@@ -71,7 +75,21 @@ public final class MessagePromises {
             }
         }
         world.slack.messages.forEach(message -> check(message, statement(message)));
+        plans.forEach(this::checkChat);
         return world.webhook.messages.stream().map(MessagePromises::incident).toList();
+    }
+
+    private void checkChat(WatchPlan plan) {
+        String cluster = plan.watched();
+        SettledNewsPromise promise = new SettledNewsPromise(
+                plan,
+                incidents.stream()
+                        .filter(each -> each.watched().equals(cluster))
+                        .toList());
+        assertThat(promise.violations(world.slack.messages.stream()
+                        .filter(message -> message.cluster().equals(cluster))
+                        .toList()))
+                .isEmpty();
     }
 
     /** The title and the facts of a Slack message. */

@@ -48,10 +48,13 @@ class StepNewsTest {
 
     @Test
     void aPagesFirstActionIsSentAtOnceAndAnotherOnlyWhenItHasLasted() {
-        publish("member-stopped", START, 1);
+        publish("member-never-joined", START, 1);
         assertThat(world.slack.messages).hasSize(2);
 
-        publish("member-stopped", step("Grow its disk.", Action.of(Action.Kind.REPAIR, M2, Action.Aspect.DISK)), 29);
+        publish(
+                "member-never-joined",
+                step("Grow its disk.", Action.of(Action.Kind.REPAIR, M2, Action.Aspect.DISK)),
+                29);
         assertThat(world.slack.messages).hasSize(2);
         world.advance(3);
         assertThat(world.slack.last().json().encode()).contains("Grow its disk.");

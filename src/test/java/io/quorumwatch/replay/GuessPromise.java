@@ -78,6 +78,10 @@ final class GuessPromise {
                     case "member-starting" -> Set.of(Aspect.DATA);
                     default -> Set.<Aspect>of();
                 });
+        if (situation.cause().equals("election-unsettled")) {
+            // zipnet's own guide gives this step.
+            seen.add(Aspect.CLOCK);
+        }
         if (lacksResponse) {
             seen.addAll(Set.of(Aspect.HOST, Aspect.PROCESS, Aspect.NETWORK, Aspect.MEMORY));
         }

@@ -25,6 +25,7 @@ class PlannedRemovalsTest {
             strings = {
                 "etcd/kubernetes-scale-down",
                 "consul/leave-upgrade",
+                "raft/voter-replaced-modelled",
                 "vault/removed-node",
                 "zookeeper/removed-server"
             })

@@ -78,7 +78,7 @@ final class RaftGroupCheck extends GroupCheck<RatisProcesses> {
             String leader = leader();
             group.blockStateMachine(leader);
             awaitOneMessage(
-                    agent, "(page): orders is down: the leader " + leader + " is applying no committed entries");
+                    agent, "(page): orders is down: the applied index of the leader " + leader + " is not moving");
             await("the stuck leader is not ready", () -> group.health(leader) == 503);
             await("its restart is approved", () -> agent.approvesRestartOf(leader));
             group.kill(leader);

@@ -34,7 +34,13 @@ final class AbsenceDiagnosis implements Diagnosis {
     private static boolean hasLeft(MemberCase member) {
         return member.history().observed().signals().get(Departures.LEAVING) == 1
                 && !ProcessFacts.respondsWithError(member)
-                && !member.isRelinked();
+                && !member.isRelinked()
+                && !isHidden(member);
+    }
+
+    /** The incident's facts then say that it runs. */
+    static boolean isHidden(MemberCase member) {
+        return member.presence().kind() == Presence.Kind.HIDDEN;
     }
 
     private static Hypothesis left(MemberCase member) {
@@ -80,16 +86,14 @@ final class AbsenceDiagnosis implements Diagnosis {
             required.add(Fact.unknown(
                     () -> "whether " + name + " has stopped or is only unreachable (no peer reports on it)"));
         }
-        boolean kept = PeerFacts.keptTo(member);
+        boolean kept = isHidden(member);
         // Who was missing from the beginning and comes up is among its peers a moment before its own page is looked at
         // again.
         boolean comes =
                 !member.everStarted() && file.beginning().seen(file) && PeerFacts.shownTo(file, member) != Truth.FALSE;
         if (kept || comes) {
-            required.add(Fact.unknown(() -> "whether " + name + " is running: its port refuses connections, but "
-                    + (kept
-                            ? "its peers have kept their " + file.term("links") + " to it"
-                            : "peers report " + file.term("links") + " to it")));
+            required.add(Fact.unknown(() ->
+                    "whether " + name + " is running: its port refuses connections, but " + signOfLife(file, member)));
         }
         boolean tooEarly = wasThere.isTrue() && PeerFacts.keptSoFar(member);
         if (tooEarly) {
@@ -142,6 +146,15 @@ final class AbsenceDiagnosis implements Diagnosis {
                                 || removed == Truth.TRUE
                                 || PodDiagnosis.describe(member) != null
                                 || file.state().picture(now).presence(name).kind() == Presence.Kind.STOPPED));
+    }
+
+    private static String signOfLife(CaseFile file, MemberCase member) {
+        if (PeerFacts.keptTo(member)) {
+            return "its peers have kept their " + file.term("links") + " to it";
+        }
+        return member.presence().has(Presence.Witness.CHECK_PASSES)
+                ? "its client check passes"
+                : "peers report " + file.term("links") + " to it";
     }
 
     private static Fact runsElsewhere(CaseFile file, MemberCase member) {
@@ -214,6 +227,6 @@ final class AbsenceDiagnosis implements Diagnosis {
                                                 ? "member-never-joined.silent"
                                                 : "member-never-joined.absent",
                                 member))
-                .provenIf(startSeen.isTrue() && member.gone());
+                .provenIf(startSeen.isTrue() && member.gone() && !isHidden(member));
     }
 }

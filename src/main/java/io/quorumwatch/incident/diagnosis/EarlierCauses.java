@@ -136,7 +136,7 @@ public final class EarlierCauses {
                 each.cause(),
                 each.first(),
                 each.last(),
-                each.ended() || (!each.isShownBy(proposal) && serves(each.cause(), now))));
+                each.ended() || (!each.isShownBy(proposal) && (serves(each.cause(), now) || runsAgain(each.cause())))));
         return ordered()
                 .filter(each -> !each.isShownBy(proposal))
                 .sorted(Comparator.comparing((SeenFault each) ->
@@ -199,7 +199,13 @@ public final class EarlierCauses {
         return repair == null || repair.isProven() ? recalled : recalled.plus(repair);
     }
 
-    /** A fault has ended only when its member, or else its cluster, has served again, and a network fault when entries flow again. */
+    /** The incident's facts say that a hidden member runs, so its stop is no present cause. */
+    private boolean runsAgain(Candidate cause) {
+        MemberCase member = file.member(cause.id().subject());
+        return cause.is(Cause.MEMBER_STOPPED) && member != null && AbsenceDiagnosis.isHidden(member);
+    }
+
+    /** Any other fault has ended only when its member, or else its cluster, has served again, and a network fault when entries flow again. */
     private boolean serves(Candidate cause, Instant now) {
         if (cause.reach().inNetwork()
                 && file.history().group().stream()

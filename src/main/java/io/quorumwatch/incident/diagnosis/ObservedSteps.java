@@ -33,7 +33,9 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
             Cause.MEMBER_NEVER_JOINED,
             Cause.MEMBER_NOT_REJOINED,
             ClientCheckDiagnosis.FAILING,
+            Cause.WRONG_SCHEME,
             "dcs-down",
+            "election-unsettled",
             "unmonitored-member-down");
 
     /** These are observations only where members report their links. */

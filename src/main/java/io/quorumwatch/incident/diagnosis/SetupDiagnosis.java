@@ -89,7 +89,9 @@ final class SetupDiagnosis implements Diagnosis {
             return Optional.of(proven(Cause.METRICS_DISABLED, failure, Step.of(Cause.METRICS_DISABLED, member)));
         }
         if (member.look().failure() == ScrapeFailure.UNAUTHORIZED && !Starting.awaitsCredentials(file, member, now)) {
-            Step step = Step.of(Cause.CREDENTIALS_REJECTED, member).with("accepted_before", member.page() != null);
+            Step step = Step.of(Cause.CREDENTIALS_REJECTED, member)
+                    .with("accepted_before", member.page() != null)
+                    .with("unauthenticated", hasStatus(member, 401));
             return Optional.of(proven(Cause.CREDENTIALS_REJECTED, failure, step));
         }
         RequestFailure tls = member.history().observed().connectionFailure();
@@ -107,7 +109,7 @@ final class SetupDiagnosis implements Diagnosis {
             return Optional.empty();
         }
         if (member.look().suggestsOtherScheme() && !member.presence().hasEnded()) {
-            return Optional.of(proven(Cause.WRONG_SCHEME, failure, Step.of(Cause.WRONG_SCHEME, member)));
+            return wrongScheme(file, member, failure);
         }
         if (member.gone() && PeerFacts.keptTo(member)) {
             String evidence = failure + ", but its peers have " + file.term("links") + " to every member";
@@ -121,6 +123,30 @@ final class SetupDiagnosis implements Diagnosis {
                     Cause.WRONG_URL, failure, Step.of(slash ? "wrong-url.trailing-slash" : Cause.WRONG_URL, member)));
         }
         return Optional.empty();
+    }
+
+    /**
+     * A TLS port may close a plain connection without a response, but so does a proxy whose member is down. That is therefore no proof, and
+     * not even a reason to suspect a scheme that has worked for any member.
+     */
+    private static Optional<Hypothesis> wrongScheme(CaseFile file, MemberCase member, String failure) {
+        if (!member.look().mayBeAStandIn()) {
+            return Optional.of(proven(Cause.WRONG_SCHEME, failure, Step.of(Cause.WRONG_SCHEME, member)));
+        }
+        boolean hasWorked = file.members().stream()
+                .anyMatch(each -> each.page() != null && scheme(each).equalsIgnoreCase(scheme(member)));
+        return hasWorked
+                ? Optional.empty()
+                : Optional.of(Hypothesis.likely(
+                        Cause.WRONG_SCHEME,
+                        member.name(),
+                        List.of(Fact.observed(() -> failure)),
+                        () -> Step.of("wrong-scheme.closed", member)));
+    }
+
+    private static String scheme(MemberCase member) {
+        URI url = member.member().metrics();
+        return url == null ? "" : String.valueOf(url.getScheme());
     }
 
     /** A system that must be configured to serve metrics denies, redirects or rejects a request for the right path until then. */

@@ -75,9 +75,18 @@ record FactText(Incident incident, String leader) {
                 .orElse("");
     }
 
+    /** Why the first certificate is rejected. */
+    String certificateError() {
+        return errorFor(Set.of(Kind.CERTIFICATE_REJECTED));
+    }
+
     /** Why the first scrape or pod fails. */
     String failure() {
-        return facts(Set.of(Kind.SCRAPE_FAILING, Kind.POD_NOT_RUNNING))
+        return errorFor(Set.of(Kind.SCRAPE_FAILING, Kind.POD_NOT_RUNNING));
+    }
+
+    private String errorFor(Set<Kind> kinds) {
+        return facts(kinds)
                 .filter(fact -> fact.detail() != null)
                 .findFirst()
                 .map(fact -> "the error for " + Prose.list(fact.members()) + " is \"" + fact.detail() + "\"")

@@ -57,7 +57,7 @@ record ImpactText(Impact impact, ServiceNeeds.Kind needs) {
             case STOPPING -> they + "shutting down";
             case CUT_OFF -> they + "out of contact with the leader";
             case NO_LEADER -> they + "without a leader";
-            case STALLED -> they + "stuck and applying no new writes";
+            case STALLED -> they + "showing no progress on new writes";
             case LAGGING -> they + "lagging behind";
             case UNHEALTHY, LEARNER -> they + "failing health checks";
             case UNKNOWN -> "the agent cannot see " + Prose.list(names);

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.situation.SituationTable;
@@ -62,7 +63,9 @@ public final class MessageComposer {
             sentences.add(title(impact(true), fault) + ".");
             sentences.add(also(otherFaults(Integer.MAX_VALUE)));
             sentences.addAll(context(""));
-            Stream.concat(observations.except(titled()).stream(), Stream.of(seen.error(), seen.failure()))
+            Stream.concat(
+                            observations.except(titled()).stream(),
+                            Stream.of(seen.error(), seen.failure(), seen.certificateError()))
                     .filter(clause -> !clause.equals(fault))
                     .map(Prose::sentence)
                     .forEach(sentences::add);
@@ -119,6 +122,15 @@ public final class MessageComposer {
                 && summary.dataConditions().findAny().isEmpty();
     }
 
+    /** Whether the message would report neither a present fault nor a past outage. */
+    public boolean showsNoFault() {
+        return incident.impact() != null
+                && summary.service() == Service.SERVING
+                && summary.durations().downMs() == 0
+                && mainFault().isEmpty()
+                && otherFaults(1).isEmpty();
+    }
+
     /** The first safe action of the leading situation. */
     public String step() {
         FirstStep first = leading.firstStep();
@@ -148,17 +160,19 @@ public final class MessageComposer {
     private String describeRiskToData(String condition) {
         boolean present = incident.conditions().stream()
                 .anyMatch(each -> each.condition().equals(condition) && each.firing() && !each.recovering());
-        return (present ? "" : "the alert was: ") + summary.describe(condition, incident.conditions());
+        String reading = summary.describe(condition, incident.conditions());
+        if (present) {
+            return reading;
+        }
+        return Condition.isLossOfData(condition)
+                ? "an earlier reading showed that " + reading
+                : "the reading \"" + reading + "\" has cleared, but data may still be at risk";
     }
 
     private String title(String impact, String fault) {
         boolean serving = incident.impact() != null && summary.service() == Service.SERVING;
         if (fault.isEmpty()) {
-            return serving
-                            && summary.durations().downMs() == 0
-                            && otherFaults(1).isEmpty()
-                    ? impact + " and shows no fault now"
-                    : impact;
+            return showsNoFault() ? impact + " and shows no fault now" : impact;
         }
         return impact + (serving ? ", but " : ": ") + fault;
     }
@@ -210,6 +224,7 @@ public final class MessageComposer {
                         fault.isEmpty() && serving ? pastFaults(summary.pastSymptom()) : "",
                         Prose.sentence(seen.fatalError()),
                         Prose.sentence(seen.addressChange()),
+                        explained ? "" : Prose.sentence(seen.certificateError()),
                         !explained || ownError ? Prose.sentence(seen.error()) : "",
                         summary.quorum(),
                         observed.stream()

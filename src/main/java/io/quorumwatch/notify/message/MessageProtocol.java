@@ -26,6 +26,7 @@ final class MessageProtocol extends SequentialProtocol {
     private final Receiver receiver;
     private final boolean forPeople;
     private final MissedAlerts missed = new MissedAlerts();
+    private final NewsHolds holds = new NewsHolds();
 
     MessageProtocol(Outbox outbox) {
         super(outbox);
@@ -62,7 +63,16 @@ final class MessageProtocol extends SequentialProtocol {
             }
         }
         table.set(delivery, next);
+        reviseUnlessHeld(delivery);
+    }
+
+    /** Returns false while its news is held. */
+    private boolean reviseUnlessHeld(Delivery delivery) {
+        if (forPeople && !receiver.config().allChanges() && holds.holds(delivery, shared.nanos())) {
+            return false;
+        }
         table.reviseIfDue(delivery);
+        return true;
     }
 
     private static boolean isWorthItsResolution(Alert alert) {
@@ -75,6 +85,7 @@ final class MessageProtocol extends SequentialProtocol {
     @Override
     public void updated(AlertRules rules) {
         String alias = rules.context().alias();
+        holds.update(alias, rules.incident());
         if (!forPeople) {
             resolveSuperseded(rules.incident(), alias);
             table.limitResolutions(alias);
@@ -108,8 +119,11 @@ final class MessageProtocol extends SequentialProtocol {
 
     @Override
     protected void reviseAlerts() {
+        holds.retain(table::contains);
         for (Delivery each : table.all()) {
-            table.reviseIfDue(each);
+            if (!reviseUnlessHeld(each)) {
+                continue;
+            }
             Instant reminder = reminderAt(each, shared.clock().wall());
             if (reminder != null && !shared.isAcknowledged(each.alert())) {
                 table.remind(each, reminder);

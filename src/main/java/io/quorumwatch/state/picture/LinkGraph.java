@@ -34,6 +34,7 @@ public final class LinkGraph {
 
     private final Map<String, LinkEnd> ends = new HashMap<>();
     private final Set<String> configured;
+    private final Set<String> stalled;
     private final JoinedLinks joined;
     private final int size;
     private final int unseen;
@@ -62,6 +63,7 @@ public final class LinkGraph {
             }
         }
         configured = presences.names();
+        stalled = presences.stalled();
         size = state.membership().size();
         joined = new JoinedLinks(inGroup, size, state.plan().terms().pollEvery());
         unseen = Math.max(0, size - responding - presences.absentAmong(presences.group()));
@@ -100,11 +102,11 @@ public final class LinkGraph {
         return end == null ? LinkReport.NONE : end.previous();
     }
 
-    /** What the latest scrapes of the member's peers say about their links to it. */
+    /** What the latest scrapes of the member's peers say about their links to it. A stalled peer is no witness. */
     public PeerLinks peersOf(String member) {
         List<LinkReport> reports = ends.values().stream()
                 .filter(end -> !end.name().equals(member))
-                .map(end -> end.failures() == 0 ? end.report() : LinkReport.NONE)
+                .map(end -> end.failures() == 0 && !stalled.contains(end.name()) ? end.report() : LinkReport.NONE)
                 .toList();
         return PeerLinks.of(member, reports, size);
     }

@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the links of the responding members prove about those that do not respond. A link outlasts its peer by up to the peer timeout. */
 final class PeerWitnesses {
@@ -27,12 +28,16 @@ final class PeerWitnesses {
     /** Without any report, a large group is spared the comparison of every pair. */
     private final boolean anyReport;
 
-    PeerWitnesses(ClusterState state, Instant now) {
+    /** The members whose reports are left out. */
+    private final Set<String> ignored;
+
+    PeerWitnesses(ClusterState state, Set<String> ignored, Instant now) {
         this.state = state;
+        this.ignored = ignored;
         for (ObservedMember member : state.members()) {
             if (state.membership().group().contains(member.name())) {
                 group.add(member);
-                if (member.reachable(now) && member.signals().isTrue(Signal.IN_GROUP)) {
+                if (member.reachable(now) && member.signals().isTrue(Signal.IN_GROUP) && isWitness(member)) {
                     joined.add(member);
                 }
             }
@@ -45,7 +50,11 @@ final class PeerWitnesses {
                 .forEach(refusing::add);
         counted = refusing.isEmpty() ? 0 : countRefusing();
         int expected = state.membership().size() - 1;
-        missAnyone = group.stream().anyMatch(peer -> peer.current(Signal.BONDS) < expected);
+        missAnyone = group.stream().anyMatch(peer -> isWitness(peer) && peer.current(Signal.BONDS) < expected);
+    }
+
+    private boolean isWitness(ObservedMember peer) {
+        return !ignored.contains(peer.name());
     }
 
     /** For a member whose scrapes fail; empty if its peers prove nothing. */
@@ -73,7 +82,7 @@ final class PeerWitnesses {
     private PeerLinks linksTo(ObservedMember member) {
         List<LinkReport> reports = group.stream()
                 .filter(peer -> !peer.equals(member))
-                .map(peer -> peer.up() ? LinkReport.of(state, peer.lastSuccess()) : LinkReport.NONE)
+                .map(peer -> peer.up() && isWitness(peer) ? LinkReport.of(state, peer.lastSuccess()) : LinkReport.NONE)
                 .toList();
         return PeerLinks.of(member.name(), reports, state.membership().size());
     }

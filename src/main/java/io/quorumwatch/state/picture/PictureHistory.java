@@ -1,14 +1,20 @@
 package io.quorumwatch.state.picture;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.DiskSync;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Serving;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,11 +29,11 @@ public final class PictureHistory {
     private final Instant expiresAt;
     private volatile @Nullable PictureHistory afterExpiry;
 
-    private record Memory(CommitProof proof, LeaderSigns signs, Map<String, LinkTimes> linkTimes) {
+    private record Memory(CommitProof proof, LeaderSigns signs, Map<String, LinkTimes> linkTimes, Set<String> stalled) {
 
-        static final Memory NONE = new Memory(CommitProof.NONE, LeaderSigns.NONE, Map.of());
+        static final Memory NONE = new Memory(CommitProof.NONE, LeaderSigns.NONE, Map.of(), Set.of());
 
-        Memory with(ClusterState state, ObservedMember member, Instant now) {
+        Memory with(ClusterState before, ClusterState state, ObservedMember member, Instant now) {
             if (!state.membership().group().contains(member.name())) {
                 return this;
             }
@@ -39,7 +45,37 @@ public final class PictureHistory {
                 times.keySet().retainAll(state.membership().group());
                 times.put(member.name(), next);
             }
-            return new Memory(proof.with(state, member, now), signs.with(state, member, now), times);
+            return new Memory(
+                    proof.with(state, member, now),
+                    signs.with(state, member, now),
+                    times,
+                    stalledAfter(before, member, now));
+        }
+
+        private Set<String> stalledAfter(ClusterState before, ObservedMember member, Instant now) {
+            boolean stalls = member.reachable(now) && isStalled(before, member, now);
+            if (stalls == stalled.contains(member.name())) {
+                return stalled;
+            }
+            Set<String> next = new HashSet<>(stalled);
+            if (stalls) {
+                next.add(member.name());
+            } else {
+                next.remove(member.name());
+            }
+            return Set.copyOf(next);
+        }
+
+        /**
+         * Whether it still responds to scrapes, but to no new connection, or completes no writes. Serving states are derived from the picture,
+         * so the one from before this scrape is used.
+         */
+        private static boolean isStalled(ClusterState before, ObservedMember member, Instant now) {
+            MemberStatus.Connection connection = member.status().connection();
+            RequestFailure probe = connection == null ? null : connection.cause();
+            return (probe != null && probe.kind() == RequestFailure.Kind.TIMEOUT)
+                    || member.signals().get(DiskSync.WAIT_SIGNAL) >= DiskSync.STALL_SECONDS
+                    || before.serving(member.name(), now).reason() == Serving.Reason.STALLED;
         }
     }
 
@@ -84,7 +120,7 @@ public final class PictureHistory {
     public PictureHistory with(ClusterState before, ClusterState state, boolean routine) {
         MemberReading reading = state.reading();
         Instant now = reading.answeredAt();
-        Memory next = memory.with(state, Objects.requireNonNull(state.member(reading.member())), now);
+        Memory next = memory.with(before, state, Objects.requireNonNull(state.member(reading.member())), now);
         Picture previous = at(before, now).picture;
         if (routine && stillHolds(previous, state, next, now)) {
             return new PictureHistory(state, next, previous, now);
@@ -157,7 +193,7 @@ public final class PictureHistory {
     private static Picture derive(
             ClusterState state, Memory memory, Restored restored, @Nullable ChangeLog changes, Instant now) {
         Picture before = changes == null ? null : changes.before();
-        Presences presences = new Presences(state, memory.proof(), now);
+        Presences presences = new Presences(state, memory.proof(), memory.stalled(), now);
         LinkGraph links =
                 new LinkGraph(state, presences, memory.linkTimes(), before == null ? null : before.links(), now);
         Quorum quorum = new QuorumCount(state, presences, links, memory.proof(), now)

@@ -64,6 +64,8 @@ public record Presence(
         PEERS_LINKED_SO_FAR,
         /** Peers count links to some of the members that refuse connections, and do not say to which. */
         PEERS_LINKED_TO_SOME,
+        /** Only stalled peers are still linked to it. A process that hangs may never drop a link, so that proves nothing either way. */
+        STALLED_PEERS_LINKED,
         /** Peers have lost their links to it, and too few for a majority have kept theirs. */
         PEERS_LOST,
         /** The leader has committed since, which it could not have if all such members were gone. */
@@ -117,6 +119,11 @@ public record Presence(
 
     /** Whether its port refuses connections and no peer vouches for it, so that its vote is not counted. */
     boolean isAbsent() {
-        return has(Witness.REFUSES) && !has(Witness.PEERS_LINKED);
+        return has(Witness.REFUSES) && !mayBeLinked();
+    }
+
+    /** Whether any peer, even a stalled one, has kept its link to it beyond the peer timeout. */
+    public boolean mayBeLinked() {
+        return has(Witness.PEERS_LINKED) || has(Witness.STALLED_PEERS_LINKED);
     }
 }

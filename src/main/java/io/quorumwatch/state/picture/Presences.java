@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,17 +31,21 @@ final class Presences {
     private final int unidentified;
     private final @Nullable String own;
 
-    Presences(ClusterState state, CommitProof proof, Instant now) {
+    private final Set<String> stalled;
+
+    Presences(ClusterState state, CommitProof proof, Set<String> stalled, Instant now) {
+        this.stalled = stalled;
         own = findOwnMember(state);
-        PeerWitnesses peers = new PeerWitnesses(state, now);
-        unidentified = peers.unidentified();
+        PeerWitnesses peers = new PeerWitnesses(state, stalled, now);
+        PeerWitnesses withStalled = stalled.isEmpty() ? peers : new PeerWitnesses(state, Set.of(), now);
+        unidentified = Math.max(peers.unidentified(), withStalled.unidentified());
         List<Presence> weighed = new ArrayList<>();
         for (ObservedMember member : state.members()) {
             if (own != null && !own.equals(member.name())) {
                 weighed.add(new Presence(
                         member.name(), Kind.OUT_OF_VIEW, member.failingSince(), Set.of(), Claim.NONE, null, null));
             } else {
-                weighed.add(member.reachable(now) ? responding(member) : missing(state, member, peers));
+                weighed.add(member.reachable(now) ? responding(member) : missing(state, member, peers, withStalled));
             }
         }
         List<Presence> outlasted = weighed.stream()
@@ -97,7 +102,8 @@ final class Presences {
                 member.config().pod());
     }
 
-    private static Presence missing(ClusterState state, ObservedMember member, PeerWitnesses peers) {
+    private static Presence missing(
+            ClusterState state, ObservedMember member, PeerWitnesses peers, PeerWitnesses withStalled) {
         Set<Witness> evidence = EnumSet.noneOf(Witness.class);
         Instant since = member.failingSince();
         if (since == null) {
@@ -114,7 +120,7 @@ final class Presences {
             if (passedCheckAfter(member, since)) {
                 evidence.add(Witness.CHECK_PASSES);
             }
-            peers.about(member).ifPresent(evidence::add);
+            testimony(peers.about(member), withStalled.about(member)).ifPresent(evidence::add);
         }
         Pod pod = member.config().pod();
         if (pod != null && pod.state() != Pod.State.RUNNING && pod.state() != Pod.State.UNKNOWN) {
@@ -131,6 +137,17 @@ final class Presences {
                 Claim.of(member.signals()),
                 member.scrapeFailure(),
                 pod);
+    }
+
+    /** A stalled peer proves nothing. Leaving it out must not prove a loss either, because restart advice builds on losses. */
+    private static Optional<Witness> testimony(Optional<Witness> sound, Optional<Witness> withStalled) {
+        if (sound.equals(withStalled) || sound.equals(Optional.of(Witness.PEERS_LINKED))) {
+            return sound;
+        }
+        return withStalled
+                .filter(each -> each == Witness.PEERS_LINKED || each == Witness.PEERS_LINKED_TO_SOME)
+                .map(each -> each == Witness.PEERS_LINKED ? Witness.STALLED_PEERS_LINKED : each)
+                .or(() -> sound.filter(each -> each != Witness.PEERS_LOST));
     }
 
     private static boolean mayHaveStandIn(ClusterState state, ObservedMember member) {
@@ -153,7 +170,9 @@ final class Presences {
         if (evidence.contains(Witness.PEERS_LINKED) || evidence.contains(Witness.CHECK_PASSES)) {
             return Kind.HIDDEN;
         }
-        if (evidence.contains(Witness.NOT_SCRAPED) || evidence.contains(Witness.PEERS_LINKED_TO_SOME)) {
+        if (evidence.contains(Witness.NOT_SCRAPED)
+                || evidence.contains(Witness.PEERS_LINKED_TO_SOME)
+                || evidence.contains(Witness.STALLED_PEERS_LINKED)) {
             return Kind.UNKNOWN;
         }
         if (evidence.contains(Witness.NODE_LOST)) {
@@ -188,6 +207,11 @@ final class Presences {
     @Nullable
     Presence own() {
         return byName.get(own);
+    }
+
+    /** The members that are no witnesses of others. */
+    Set<String> stalled() {
+        return stalled;
     }
 
     List<Presence> all() {

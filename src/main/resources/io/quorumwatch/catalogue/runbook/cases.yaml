@@ -3,6 +3,7 @@
 # By the variant in the remedy's key. The Java diagnoses choose between them.
 .absent: it is not running
 .bad-response: its response cannot be read
+.closed: it closes connections without a response
 .configured: the configured group differs from that of the members
 .credentials: the agent cannot read its credentials
 .emptied: it rejects a token that its peers accept

@@ -186,7 +186,7 @@ causes:
       then: {inspect: agent}
   wrong-scheme:
     summary: The agent uses HTTP on a member's TLS port, or HTTPS on a port without TLS.
-    proof: The TLS error, at a URL that has never worked.
+    proof: A TLS error or status 400, at a URL that has never worked.
     explains: [member-down, watcher-blind]
     remedy:
       step: >-
@@ -333,11 +333,12 @@ causes:
     proof: Its own metrics show that a log write has waited for 5 s.
     explains: [fsync-slow, proposals-failing, connectivity, leadership, progress]
     remedy:
-      brief: Check the disk of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`). A restart does not help.
+      brief: Check the disk of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`). If it works, check what the process waits for.
       step: >-
         Check the disk that holds the log of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`) and the storage behind it, and send clients
-        to the other members. A restart does not help while the disk hangs, and {member} catches up by itself when it returns.
+        to the other members. If the disk works, check what the process waits for, such as a full log pipe.
       action: {inspect: disk}
+      then: {inspect: process}
   member-frozen:
     summary: A member accepts connections but does not respond, or responds but makes no progress.
     proof: >-
@@ -648,6 +649,11 @@ remedies:
       Only if clients work, set `server-name` under `tls` for {cluster} in the agent's configuration.
     action: {inspect: [clients, certificates]}
     then: {repair: agent}
+  wrong-scheme.closed:
+    check: >-
+      {member} closes connections without a response. Check whether {url} needs https, with `quorumwatch check --live FILE`. If it is behind
+      a proxy, check that it runs.
+    action: {inspect: [agent, process]}
   wrong-profile.member:
     step: Correct the URL of {member} (now {url}). It returns {detail.profile} metrics instead of {profile} metrics.
     action: {repair: agent}
@@ -852,8 +858,8 @@ remedies:
     step: Check the network between {detail.between} in both directions (ping, firewall rules, peer certificates).
     action: {inspect: [network, certificates], of: detail.ends}
   unknown.responding:
-    brief: &errors "{log-tail}, and look for errors and warnings."
-    step: [*errors, &no-reason "If the log shows no reason, check its process, disk and network."]
+    brief: &errors ["{log-tail}, and look for errors and warnings.", &no-reason "If the log shows no reason, check its process, disk and network."]
+    step: *errors
     action: {inspect: log}
     then: &anything-else {inspect: [process, disk, network]}
   unknown.not-serving:
@@ -861,12 +867,12 @@ remedies:
       step: Check the network between {member} and {leader-name} in both directions (ping, firewall rules, peer certificates).
       action: {inspect: [network, certificates]}
     - if: [detail.reason=unhealthy, detail.error]
-      brief: &not-serving "{log-tail} to see why it does not serve."
+      brief: &why-not-serving [&not-serving "{log-tail} to see why it does not serve.", *no-reason]
       step: [*not-serving, 'Its client check fails: "{detail.error}".', *no-reason]
       action: {inspect: log}
       then: *anything-else
-    - brief: *not-serving
-      step: [*not-serving, *no-reason]
+    - brief: *why-not-serving
+      step: *why-not-serving
       action: {inspect: log}
       then: *anything-else
   unknown.two-sides:

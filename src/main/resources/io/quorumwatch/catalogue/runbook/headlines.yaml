@@ -61,7 +61,7 @@ certificate-expired: "{subjects} {is} using an expired certificate"
 certificate-expiring: a certificate for {subjects} {is} at or near its expiry
 
 # Disks and data
-disk-stalled: disk writes on {subjects} {are} hanging
+disk-stalled: "{subjects} {is} completing no writes"
 disk-slow: disk writes on {subjects} {are} slow
 disk-full: "{subjects} {cannot} write to disk"
 shared-id: "{detail.leaders} {are} leading separately under one member id (split brain)"

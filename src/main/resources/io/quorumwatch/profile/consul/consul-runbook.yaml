@@ -82,10 +82,10 @@ remedies:
         `quorumwatch check --live FILE`.
       action: {repair: agent}
   member-restarted.emptied:
-    brief: Check that {member} on {host} still has its data directory, and has rejoined its peers. Keep clients away from it until then.
-    step: *rejecting
-    action: {inspect: [data, disk, membership]}
-    then: {inspect: configuration}
+    brief: &rejoined "{log-tail} to see whether it has rejoined its peers. Keep clients away from it until then."
+    step: [*rejoined, *rejecting]
+    action: {inspect: log}
+    then: {inspect: [status, data, configuration]}
   member-restarted.rejecting:
     brief: *credentials-rejected-brief
     step: *rejecting

@@ -507,7 +507,7 @@ headlines:
   database-full.cluster: the database {has} reached its quota
   data-corrupted: etcd's consistency check {has} failed
   revision-diverged: the {term:members} {are} holding different data
-  apply-stalled: "{subjects} {is} not applying committed entries"
+  apply-stalled: the applied index of {subjects} {is} not moving
   snapshot-in-transfer: "{subjects} {is} catching up from a snapshot"
   empty-leader: "{subjects} {has} started a new {term:cluster} without the data"
   empty-leader.stopped: "{subjects} led a new {term:cluster} without the data, and no longer responds"

@@ -139,11 +139,16 @@ remedies:
     step: "Check that the rollup node of {member} is running, has peers and can reach the Engine API of {member}."
     action: {inspect: [upstream, network]}
   credentials-rejected:
-    brief: Try {member} from a client. If clients work, check that op-geth's `--http.vhosts` has {host}, and the agent's credentials.
-    step: >-
-      op-geth answers 403 to a host name that is not in its `--http.vhosts`: add {host} to that flag, or give the agent the node's IP address.
-      If a provider or proxy serves {member}, check the key or credentials instead. Test with `quorumwatch check --live FILE`.
-    action: {inspect: [clients, configuration, agent]}
+    - if: [detail.unauthenticated=true]
+      step: >-
+        Check the agent's key or credentials for {member}, and test them with `quorumwatch check --live FILE`. Clients that share them may be
+        affected too.
+      action: {inspect: agent}
+    - brief: Try {member} from a client. If clients work, check that op-geth's `--http.vhosts` has {host}, and the agent's credentials.
+      step: >-
+        op-geth answers 403 to a host name that is not in its `--http.vhosts`: add {host} to that flag, or give the agent the node's IP address.
+        If a provider or proxy serves {member}, check the key or credentials instead. Test with `quorumwatch check --live FILE`.
+      action: {inspect: [clients, configuration, agent]}
   safe-head-stale:
     step: "Check that the batcher is posting to L1, and that the rollup node of {member} is deriving and cross-validating blocks."
     action: {inspect: [upstream, network]}

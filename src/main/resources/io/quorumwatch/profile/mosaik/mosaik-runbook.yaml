@@ -84,7 +84,8 @@ causes:
         An election normally settles within the election timeout plus the bootstrap delay.
         Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
         Raft timing. Then check the network between them for a partition.
-      action: {inspect: [clock, network], of: voters}
+      action: {inspect: clock, of: voters}
+      then: {inspect: network, of: voters}
   split-brain:
     summary: Several servers act as leader although no bond is missing.
     proof: Several servers report that they lead, or keep logging a rival, while all report all their bonds.

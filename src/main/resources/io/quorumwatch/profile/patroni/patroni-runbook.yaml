@@ -189,8 +189,8 @@ causes:
 
 remedies:
   unknown.responding:
-    brief: &logs "{log-tail}, and also its PostgreSQL log."
-    step: [*logs, "If they show no reason, check its processes, disk and network."]
+    brief: &logs ["{log-tail}, and also its PostgreSQL log.", "If they show no reason, check its processes, disk and network."]
+    step: *logs
     action: {inspect: log}
     then: {inspect: [process, disk, network]}
   split-brain.stopped:
@@ -252,18 +252,18 @@ remedies:
     then: [{run: backup, of: none}, {stop: none, loses-writes: true}]
   leader-absent.first:
     brief: >-
-      Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}); otherwise read in the replicas' Patroni logs why none is
-      promoted.
+      Read in the nodes' Patroni logs why none is promoted. If they show no reason, run `patronictl list`.
     step: >-
-      Run `patronictl list`. If it fails, check the DCS ({parameter.dcs}). Otherwise read the Patroni logs of the replicas: none is promoted while the cluster is
-      paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
-    action: {inspect: [status, dcs, log], of: voters}
+      Read in the nodes' Patroni logs why none is promoted. If they show no reason, run `patronictl list`. No replica is promoted while the
+      cluster is paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
+    action: {inspect: log, of: voters}
+    then: {inspect: status, of: voters}
   # With an absent node, only no-successor knows which replicas to try before a failover.
   leader-absent.note:
     - if: [member-down]
       unless: [dcs-unreachable]
       step:
-        - &dcs No replica is promoted unless the DCS ({parameter.dcs}) accepts writes, so check it first; for etcd, run `etcdctl alarm list`.
+        - &dcs No replica is promoted unless the DCS ({parameter.dcs}) accepts Patroni's writes; for etcd, see `etcdctl alarm list`.
         - An absent node can have writes that the running ones lack, so try to start each before a manual failover.
       action: [{inspect: dcs}, {start: absent}]
     - if: [postgres-stopped]

@@ -5,7 +5,7 @@ restarts: none
 diagnoses: [io.quorumwatch.profile.raft.ReplyDiagnosis]
 
 headlines:
-  leader-not-applying: the {term:leader} {subjects} {is} applying no committed entries
+  leader-not-applying: the applied index of the {term:leader} {subjects} {is} not moving
   member-error: "{subjects} {is} reporting an error"
   member-starting: "{subjects} {is} still starting"
   member-stopping: "{subjects} {is} shutting down"

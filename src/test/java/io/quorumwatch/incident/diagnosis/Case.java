@@ -278,6 +278,17 @@ public final class Case {
         return fails(ScrapeFailure.BAD_STATUS, names).each(names, state -> state.error = "status " + status);
     }
 
+    /** They, or a proxy in their place, accept each connection and close it. */
+    public Case closesConnections(String... names) {
+        return fails(ScrapeFailure.CLOSED, names)
+                .each(names, state -> state.error = "closed without a response; the member may require https");
+    }
+
+    /** They respond with status 401 or 403. */
+    public Case rejectsCredentials(int status, String... names) {
+        return fails(ScrapeFailure.UNAUTHORIZED, names).each(names, state -> state.error = "status " + status);
+    }
+
     public Case answers(String... names) {
         return each(names, state -> state.failure = null);
     }

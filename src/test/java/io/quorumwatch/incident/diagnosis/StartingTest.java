@@ -223,6 +223,7 @@ class StartingTest {
                 .ranking()
                 .goesOnOrBegins(MEMBER_STOPPED, POSSIBLE)
                 .doesNotKnow(MEMBER_STOPPED, "its port refuses connections, but peers report bonds to it");
-        startedBefore(3600, 6, 12).link("m1", "m3", true).passes(1).ranking().begins(MEMBER_STOPPED, LIKELY, "m3");
+        // The facts say that it runs, however old the cluster is.
+        startedBefore(3600, 6, 12).link("m1", "m3", true).passes(1).ranking().goesOnOrBegins(MEMBER_STOPPED, POSSIBLE);
     }
 }

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -61,6 +62,51 @@ class ObservedStepsTest {
                 .fires("watcher-blind");
 
         assertThat(message(cluster).step()).contains("log of m1").doesNotContain("ping", "network");
+    }
+
+    /** An agent that starts during the outage has never had a response from them. */
+    @Test
+    void aProxyThatClosesConnectionsIsNoWrongSchemeWhereThatSchemeWorks() {
+        Case cluster = Case.etcd(3)
+                .closesConnections("m2", "m3")
+                .passes(5)
+                .firesFor("m2", "member-down")
+                .firesFor("m3", "member-down");
+
+        assertThat(message(cluster).step()).doesNotContain("https");
+        assertThat(cluster.ledger.open().causes())
+                .noneMatch(each -> each.cause().equals("wrong-scheme"));
+    }
+
+    @Test
+    void closedConnectionsAloneProveNoWrongScheme() {
+        Case cluster =
+                Case.etcd(1).closesConnections("m1", "aggregator").passes(5).firesFor("m1", "member-down");
+
+        assertThat(message(cluster).step()).contains("needs https", "proxy");
+        assertThat(cluster.ledger.open().causes()).noneMatch(RankedCause::proven);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"401, Check the agent's key", "403, Try m2 from a client"})
+    void onlyStatus403PointsToTheHostNamesOfAnInteropNode(int status, String step) {
+        Case cluster = Case.of("interop", 2)
+                .passes(5)
+                .rejectsCredentials(status, "m2")
+                .passes(5)
+                .firesFor("m2", "member-down");
+
+        assertThat(message(cluster).step()).startsWith(step);
+    }
+
+    @Test
+    void aRiskToDataIsKeptWhenItsReadingHasCleared() {
+        Case cluster = Case.etcd(3).passes(5).fires("corruption-alarm", "m2", Severity.CRITICAL, Map.of());
+        assertThat(message(cluster).factText()).doesNotContain("cleared");
+
+        cluster.passes(10).fires("corruption-alarm", "m2", Severity.CRITICAL, Map.of("recovering", true));
+
+        assertThat(message(cluster).factText()).contains("CORRUPT", "has cleared, but data may still be at risk");
     }
 
     @Test

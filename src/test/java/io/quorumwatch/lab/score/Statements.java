@@ -117,7 +117,8 @@ public final class Statements {
         long from = at - TOLERANCE_MILLIS;
         long until = at + SAMPLING_MILLIS;
         Predicate<String> contradicts = switch (fact.kind()) {
-            case REFUSING, SCRAPE_FAILING, ERROR, FATAL_ERROR -> member -> ground.isUnharmed(member, from, until);
+            case REFUSING, SCRAPE_FAILING, ERROR, FATAL_ERROR, CERTIFICATE_REJECTED ->
+                member -> ground.isUnharmed(member, from, until);
             // A scrape times out much sooner than a write, so writes refute only a lasting silence.
             case SILENT -> member -> fact.since().toEpochMilli() <= from && ground.isUnharmed(member, from, until);
             case LOST_BY_PEERS ->

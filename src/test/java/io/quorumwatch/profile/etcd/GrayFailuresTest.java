@@ -24,7 +24,7 @@ class GrayFailuresTest {
         Replayed run = Replayed.of("recordings/etcd/leader-disk-stall");
 
         assertThat(run.healthBetween(2, END)).doesNotContain(HealthStatus.NOT_READY);
-        assertThat(onlyStep(run, 30, 123, "disk-stalled")).contains("log of m0", "A restart does not help");
+        assertThat(onlyStep(run, 30, 123, "disk-stalled")).contains("log of m0", "iostat");
         assertThat(run.incidentAt(100).severity()).isEqualTo(Severity.PAGE);
         assertThat(run.incidentAt(END).firstCause().recovered()).isTrue();
         assertThat(run.incidentAt(END).firstCause().cause()).isEqualTo("disk-stalled");

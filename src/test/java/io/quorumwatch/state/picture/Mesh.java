@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.DiskSync;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -29,6 +30,9 @@ final class Mesh {
 
     /** These run, but the agent's scrapes time out. */
     final Set<Integer> filtered = new HashSet<>();
+
+    /** These complete no writes, and keep reporting the links of their last scrape before that. */
+    final Set<Integer> stalled = new HashSet<>();
 
     final Set<Set<Integer>> cut = new HashSet<>();
     /** The first member of each pair reports its link to the second as down, and the second reports it as up. */
@@ -99,6 +103,10 @@ final class Mesh {
                 .forEach(peer ->
                         links.put(name(peer), linked(member, peer) && !oneSided.contains(List.of(member, peer))));
         Signals.Builder signals = new Signals.Builder();
+        if (stalled.contains(member)) {
+            links.putAll(state.member(name(member)).links());
+            signals.set(DiskSync.WAIT_SIGNAL, DiskSync.STALL_SECONDS);
+        }
         signals.set(Signal.IN_GROUP, 1);
         signals.set(Signal.LEADS, member == leader ? 1 : 0);
         signals.set(Signal.HEARS_LEADER, leader > 0 && (member == leader || linked(member, leader)) ? 1 : 0);

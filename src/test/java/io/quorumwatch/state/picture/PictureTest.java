@@ -80,6 +80,31 @@ class PictureTest {
     }
 
     @Test
+    void aStalledMemberDoesNotProveThatAnotherRuns() {
+        mesh.run(5);
+        mesh.stalled.add(2);
+        mesh.stopped.add(3);
+        Presence killed = mesh.after(15).presence("server-3");
+
+        assertThat(killed.runs()).isFalse();
+        // Restart advice would build on a loss.
+        assertThat(killed.isGone()).isFalse();
+    }
+
+    @Test
+    void stalledMembersDoNotProveThatAnotherIsLost() {
+        mesh.run(5);
+        mesh.poweredOff.add(3);
+        assertThat(mesh.after(15).presence("server-3").kind()).isEqualTo(Kind.LOST);
+
+        mesh.stalled.add(2);
+        assertThat(mesh.after(2).presence("server-3").kind()).isEqualTo(Kind.LOST);
+
+        mesh.stalled.add(1);
+        assertThat(mesh.after(2).presence("server-3").kind()).isEqualTo(Kind.UNKNOWN);
+    }
+
+    @Test
     void aLeaderThatCommitsProvesThatAMajorityRuns() {
         mesh.run(5);
         mesh.portClosed.addAll(Set.of(2, 3));
