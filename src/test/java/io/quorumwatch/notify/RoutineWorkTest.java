@@ -120,7 +120,11 @@ class RoutineWorkTest {
                 back,
                 List.of(Trouble.cause("unknown", "Search the log.")),
                 null,
-                new Impact(Service.SERVING, Map.of())));
+                new Impact(Service.SERVING, Map.of()),
+                null,
+                List.of(IncidentFact.of(IncidentFact.Kind.NO_MARGIN, List.of())),
+                null,
+                null));
         world.advance(175);
         assertThat(world.slack.news()).isEmpty();
 
