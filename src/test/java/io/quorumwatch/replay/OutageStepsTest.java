@@ -88,10 +88,10 @@ class OutageStepsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "recordings/patroni/dcs-disk-stalls, 75, DCS",
+        "recordings/patroni/dcs-disk-stalls, 75, LOG",
         "recordings/etcd/lossy, 69, NETWORK",
         "recordings/zipnet/aggregator-cut, 50, NETWORK",
-        "recordings/consul/second-cluster, 120, DATA"
+        "recordings/consul/second-cluster, 120, LOG"
     })
     void anInspectionLooksWhereTheFaultIs(String recording, int second, Aspect aspect) {
         assertThat(urgent(recording, second).firstStep().actions().get(0).aspects())

@@ -63,16 +63,13 @@ final class MessageProtocol extends SequentialProtocol {
             }
         }
         table.set(delivery, next);
-        reviseUnlessHeld(delivery);
+        if (!isHeld(delivery)) {
+            table.reviseIfDue(delivery);
+        }
     }
 
-    /** Returns false while its news is held. */
-    private boolean reviseUnlessHeld(Delivery delivery) {
-        if (forPeople && !receiver.config().allChanges() && holds.holds(delivery, shared.nanos())) {
-            return false;
-        }
-        table.reviseIfDue(delivery);
-        return true;
+    private boolean isHeld(Delivery delivery) {
+        return forPeople && !receiver.config().allChanges() && holds.holds(delivery, shared.nanos());
     }
 
     private static boolean isWorthItsResolution(Alert alert) {
@@ -121,9 +118,10 @@ final class MessageProtocol extends SequentialProtocol {
     protected void reviseAlerts() {
         holds.retain(table::contains);
         for (Delivery each : table.all()) {
-            if (!reviseUnlessHeld(each)) {
+            if (isHeld(each)) {
                 continue;
             }
+            table.reviseIfDue(each);
             Instant reminder = reminderAt(each, shared.clock().wall());
             if (reminder != null && !shared.isAcknowledged(each.alert())) {
                 table.remind(each, reminder);
