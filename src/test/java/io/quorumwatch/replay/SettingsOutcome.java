@@ -67,7 +67,7 @@ final class SettingsOutcome {
 
     void accept(Incident incident) {
         receivers.advanceTo(incident.at());
-        passOnWaits();
+        var unused = passOnWaits();
         open = incident.resolved() ? null : incident;
         metrics.update(incident);
         receivers.update(incident);
