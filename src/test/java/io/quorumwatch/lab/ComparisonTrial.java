@@ -91,6 +91,7 @@ record ComparisonTrial(Plan plan, Cluster cluster, Client client, LiveAgent.Watc
                 client.writes(),
                 grpcWrites,
                 agent.slackMessages(),
+                List.of(),
                 agent.observed().lagging() - laggedBefore,
                 prometheus.rules(),
                 prometheus.alerts());

@@ -8,6 +8,7 @@ import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
+import io.quorumwatch.testing.process.BlackboxExporter;
 import io.quorumwatch.testing.process.Programs;
 import io.quorumwatch.testing.process.PrometheusServer;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** A real Prometheus that scrapes one etcd cluster, and the alerts that its rules have raised. */
+/** A real Prometheus that scrapes one etcd cluster and probes each member, and the alerts that its rules have raised. */
 final class LivePrometheus implements AutoCloseable {
 
     private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -28,9 +29,13 @@ final class LivePrometheus implements AutoCloseable {
     /** Short enough to see the result of every evaluation. */
     private static final Duration POLL = Duration.ofSeconds(2);
 
+    private static final Path PROBE_RULES =
+            Programs.scripts().resolveSibling("src/test/resources/measure/probe-alerts.yaml");
+
     private record Key(Rule rule, JsonNode labels, long activeAt) {}
 
     private final int members;
+    private final BlackboxExporter probes = new BlackboxExporter(null);
     private final PrometheusServer server;
     private final Set<Rule> rules = new LinkedHashSet<>();
     private final Map<Key, Alert> alerts = new LinkedHashMap<>();
@@ -39,7 +44,12 @@ final class LivePrometheus implements AutoCloseable {
     LivePrometheus(List<Host> hosts, Path ruleFile) {
         members = hosts.size();
         Map<String, String> instances = hosts.stream().collect(Collectors.toMap(Host::name, EtcdComparison::target));
-        server = PrometheusServer.startOnInstances("etcd", instances, INTERVAL, ruleFile);
+        server = PrometheusServer.startOnInstances(
+                "etcd",
+                instances,
+                INTERVAL,
+                List.of(ruleFile, PROBE_RULES),
+                probes.job(List.copyOf(instances.values())));
         polling = Time.repeat(POLL, () -> poll(false));
     }
 
@@ -61,14 +71,15 @@ final class LivePrometheus implements AutoCloseable {
                 .orElse("");
     }
 
-    /** Whether the rate and the latency of the client's writes are known for every member. */
+    /** Whether the rate and the latency of the client's writes are known for every member, and each passes its probe. */
     boolean seesClient() {
         return server.query("sum by (instance) (rate(" + EtcdComparison.WRITES + "[5m])) > 0")
                                 .size()
                         == members
                 && server.query("grpc_server_handling_seconds_count{grpc_method='Put'}")
                                 .size()
-                        == members;
+                        == members
+                && server.sum("probe_success") == members;
     }
 
     /** The writes that the responding members have counted, by gRPC status code. */
@@ -121,7 +132,8 @@ final class LivePrometheus implements AutoCloseable {
 
     @Override
     public void close() {
-        try (server) {
+        try (probes;
+                server) {
             polling.close();
         }
     }

@@ -4,6 +4,10 @@ import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.WorkDirectory;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
 
@@ -24,6 +28,24 @@ final class Certificates implements AutoCloseable {
         try (ChildProcess openssl =
                 ChildProcess.start("openssl", files.path(), Map.of(), List.of("sh", "-ec", SCRIPT))) {
             var unused = openssl.awaitSuccess(Waiting.LIMIT);
+        }
+    }
+
+    /** Whether the second server accepts a session of the first, which spares a client most of the handshake. */
+    boolean resumes(String first, String second) {
+        String script = """
+                connect() { printf 'GET /version HTTP/1.0\\r\\n\\r\\n' | openssl s_client -ign_eof -cert client.crt -key client.key -connect "$@" 2>&1 || true; }
+                connect "$1" -sess_out session >/dev/null
+                test -s session
+                connect "$2" -sess_in session >second
+                """;
+        try (ChildProcess openssl = ChildProcess.start(
+                "openssl", files.path(), Map.of(), List.of("sh", "-ec", script, "sh", first, second))) {
+            var unused = openssl.awaitSuccess(Waiting.LIMIT);
+            return Files.readString(files.path().resolve("second"), StandardCharsets.ISO_8859_1)
+                    .contains("\nReused, ");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -40,6 +40,9 @@ record CostMeasure(String name, int clusters, int minutes, double target) implem
         try (Certificates tls = equals(TLS) ? new Certificates() : null;
                 ManyTargets targets = equals(SMALL) ? ManyTargets.startSmall(size) : ManyTargets.startFull(size, tls)) {
             Workload workload = new Workload(targets.addresses(), INTERVAL, tls);
+            if (tls != null) {
+                rows.accept(sessionReuse(tls, targets.addresses()));
+            }
             PrometheusPeer prometheus = new PrometheusPeer(
                     workload, INTERVAL.multipliedBy(effort.pick(12, 1)), INTERVAL.multipliedBy(effort.pick(6, 1)));
             Cost alone = prometheus.alone();
@@ -60,6 +63,17 @@ record CostMeasure(String name, int clusters, int minutes, double target) implem
                 rows.accept(agent.get(last).against(baseline.get(last), Double.NaN, workload));
             }
         }
+    }
+
+    /** Real members have their own session keys. Mocks that shared them would make the agent's handshakes look cheaper. */
+    private static Row sessionReuse(Certificates tls, List<String> members) {
+        boolean shared = tls.resumes(members.get(0), members.get(1));
+        return Row.withGoal(
+                "A member resumes another's TLS session",
+                Boolean.toString(shared),
+                "false",
+                !shared,
+                "by openssl; of its own: " + tls.resumes(members.get(0), members.get(0)));
     }
 
     private List<Cost> measureAgent(

@@ -4,7 +4,6 @@ import io.quorumwatch.lab.score.Truth.Injected;
 import io.quorumwatch.lab.score.Truth.Write;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * What a client, the agent and Prometheus saw of one fault or routine job. Times are epoch milliseconds.
@@ -12,6 +11,7 @@ import java.util.Set;
  * @param faultEndedAt when the repair began
  * @param writes by member, in order
  * @param grpcWrites how many writes the members' gRPC metrics showed at the end of the fault, by status code
+ * @param pendingPages the pages that the agent would have sent if the fault had lasted, each at the end of its pending period
  * @param lagging seconds in which the agent reported its own lag
  */
 public record ComparedTrial(
@@ -24,6 +24,7 @@ public record ComparedTrial(
         Map<String, List<Write>> writes,
         Map<String, Long> grpcWrites,
         List<Message> messages,
+        List<Message> pendingPages,
         int lagging,
         List<Rule> rules,
         List<Alert> alerts) {
@@ -59,27 +60,15 @@ public record ComparedTrial(
         }
     }
 
-    List<String> pagingRulesActiveBeforeFault() {
+    List<String> rulesActiveBeforeFault() {
         return alerts.stream()
-                .filter(alert -> alert.rule().pages() && alert.counts() && alert.activeAt() < injectedAt)
+                .filter(alert -> alert.activeAt() < injectedAt)
                 .map(alert -> alert.rule().name())
                 .distinct()
                 .toList();
     }
 
-    ComparedTrial withoutAlerts(Set<String> ruleNames) {
-        return with(
-                messages,
-                alerts.stream()
-                        .filter(alert -> !ruleNames.contains(alert.rule().name()))
-                        .toList());
-    }
-
-    public ComparedTrial withMessages(List<Message> replayed) {
-        return with(replayed, alerts);
-    }
-
-    private ComparedTrial with(List<Message> sent, List<Alert> active) {
+    public ComparedTrial withAgent(List<Message> sent, List<Message> pending) {
         return new ComparedTrial(
                 name,
                 fault,
@@ -90,8 +79,9 @@ public record ComparedTrial(
                 writes,
                 grpcWrites,
                 sent,
+                pending,
                 lagging,
                 rules,
-                active);
+                alerts);
     }
 }

@@ -26,7 +26,7 @@ public final class ComparisonReport {
     }
 
     public String markdown() {
-        return String.join("\n", conditions(), totals(), totalsWithoutNoise(), rules(), trials());
+        return String.join("\n", conditions(), noise(), totals(), rules(), trials());
     }
 
     private String conditions() {
@@ -49,7 +49,11 @@ public final class ComparisonReport {
         var jobs = where(score -> score.trial().routine() && !score.isOutage());
         return header("Measure", "Quorumwatch", "Prometheus")
                 + measure("Outages that paged", outages, ComparisonReport::paged)
-                + measure("Median delay of those pages", outages, side -> median(side, Pages::delayMillis))
+                + measure(
+                        "Median delay of those pages",
+                        outages,
+                        side -> median(side, pages -> pages.onlyFired().delayMillis()))
+                + measure("The same with the pending ones", outages, side -> median(side, Pages::delayMillis))
                 + row(
                         "The same if every `for` were 0",
                         "–",
@@ -65,18 +69,13 @@ public final class ComparisonReport {
     }
 
     /** On a slow machine, a rule can be active for a healthy cluster. It then adds both right and false pages by chance. */
-    private String totalsWithoutNoise() {
+    private String noise() {
         Map<String, Long> noisy = scores.stream()
-                .flatMap(score -> score.trial().pagingRulesActiveBeforeFault().stream())
+                .flatMap(score -> score.trial().rulesActiveBeforeFault().stream())
                 .collect(groupingBy(name -> name, TreeMap::new, counting()));
-        if (noisy.isEmpty()) {
-            return "No critical rule was active before a fault.\n";
-        }
-        var remaining = new ComparisonReport(scores.stream()
-                .map(score -> score.trial().withoutAlerts(noisy.keySet()))
-                .toList());
-        return "Trials in which a critical rule was active before the fault: " + noisy + ". Without those rules:\n\n"
-                + remaining.totals();
+        return noisy.isEmpty()
+                ? "No rule was active before a fault.\n"
+                : "The machine was too busy. Trials in which a rule was active before the fault: " + noisy + ".\n";
     }
 
     private static String measure(String title, List<ComparisonScore> trials, Function<List<Pages>, String> figure) {
@@ -87,13 +86,13 @@ public final class ComparisonReport {
     }
 
     private static String paged(List<Pages> side) {
-        long paged = count(side, Pages::paged);
-        long pending = paged - count(side, Pages::fired);
-        return paged + " of " + side.size() + (pending == 0 ? "" : " (" + pending + " only pending)");
+        long fired = count(side, Pages::fired);
+        long pending = count(side, Pages::paged) - fired;
+        return fired + " of " + side.size() + (pending == 0 ? "" : " (" + pending + " more pending)");
     }
 
     private static String named(List<Pages> side) {
-        return count(side, Pages::namesFaultyMember) + " of " + count(side, Pages::paged);
+        return count(side, pages -> pages.onlyFired().namesFaultyMember()) + " of " + count(side, Pages::fired);
     }
 
     private static String median(List<Pages> side, Function<Pages, Optional<Long>> millis) {
@@ -131,7 +130,7 @@ public final class ComparisonReport {
                 fired,
                 active.size() - fired,
                 count(active, ComparisonScore::isOutage),
-                count(active, score -> score.agent().paged()),
+                count(active, score -> score.agent().fired()),
                 count(active, score -> !score.messages().isEmpty()));
     }
 

@@ -27,11 +27,12 @@ class ComparisonReportTest {
     private static final String PAGE = "Firing (page): kv is down";
 
     @Test
-    void anAlertThatIsPendingAtTheEndOfTheFaultPagesAfterItsFor() {
+    void anAlertThatIsPendingAtTheEndOfTheFaultIsCountedApart() {
         assertThat(report(outage().message(18, PAGE).pending(FAILING, "m1", 10)))
                 .contains(
-                        "| Outages that paged | 1 of 1 | 1 of 1 (1 only pending) |",
-                        "| Median delay of those pages | 18 s | 310 s |",
+                        "| Outages that paged | 1 of 1 | 0 of 1 (1 more pending) |",
+                        "| Median delay of those pages | 18 s | – |",
+                        "| The same with the pending ones | 18 s | 310 s |",
                         "| 310 s: Failing (pending) |");
     }
 
@@ -60,20 +61,28 @@ class ComparisonReportTest {
                         outage().message(20, "Updated (critical): kv is full").pending(FAILING, "m1", -5),
                         outage().message(60, PAGE)))
                 .contains(
-                        "| Outages that paged | 3 of 3 | 2 of 3 (1 only pending) |",
-                        "| Median delay of those pages | 20 s | 184 s |",
+                        "| Outages that paged | 3 of 3 | 1 of 3 (1 more pending) |",
+                        "| Median delay of those pages | 20 s | 68 s |",
+                        "| The same with the pending ones | 20 s | 184 s |",
                         "| The same if every `for` were 0 | – | 2 s |");
     }
 
     @Test
-    void aRuleThatWasActiveBeforeAFaultIsAlsoLeftOutOfEveryTrial() {
-        assertThat(report(
-                        outage().pending(FAILING, "m1", -5).fired(NO_LEADER, "m1", 8),
-                        outage().pending(FAILING, "m1", 10)))
-                .containsSubsequence(
-                        "| Outages that paged | 0 of 2 | 2 of 2 (1 only pending) |",
-                        "active before the fault: {Failing=1}",
-                        "| Outages that paged | 0 of 2 | 1 of 2 |");
+    void aRuleThatWasActiveBeforeAFaultIsReported() {
+        assertThat(report(outage().pending(FAILING, "m1", -5), outage().pending(FAILING, "m1", 10)))
+                .contains("active before the fault: {Failing=1}");
+    }
+
+    @Test
+    void theAgentsPendingPagesCountLikeThoseOfPrometheus() {
+        Sketch fault = harmless().pending(FAILING, "m1", 10);
+        Sketch job = job().pending(FAILING, "m1", 10);
+        Stream.of(fault, job).forEach(each -> each.pendingPages.add(new Message(at(310), "connections-failing m1")));
+
+        assertThat(report(fault, job))
+                .contains(
+                        "other faults | 0 of 1 (1 more pending) | 0 of 1 (1 more pending) |",
+                        "routine jobs | 0 of 1 | 0 of 1 |");
     }
 
     @Test
@@ -89,12 +98,12 @@ class ComparisonReportTest {
     }
 
     @Test
-    void aPageAfterTheRepairCountsOnlyAgainstTheAgent() {
+    void aPageCountsUntilTheEndOfTheTrial() {
         assertThat(report(
                         outage().message(85, PAGE),
                         harmless().message(85, PAGE),
                         harmless().message(99, PAGE)))
-                .contains("| Outages that paged | 0 of 1 |", "other faults | 1 of 2 |");
+                .contains("| Outages that paged | 1 of 1 |", "other faults | 1 of 2 |");
     }
 
     @Test
@@ -113,7 +122,7 @@ class ComparisonReportTest {
                         outage().message(9, PAGE + ": m0's disk stalls").fired(NO_LEADER, "m2", 5),
                         outage().message(9, PAGE + ": m1 has stopped").pending(FAILING, "m0", 5),
                         outage().message(9, PAGE)))
-                .contains("| Pages that named a faulty member | 1 of 3 | 1 of 2 |");
+                .contains("| Pages that named a faulty member | 1 of 3 | 0 of 1 |");
     }
 
     @Test
@@ -152,6 +161,7 @@ class ComparisonReportTest {
 
         final Map<String, List<Write>> writes = new TreeMap<>();
         final List<Message> messages = new ArrayList<>();
+        final List<Message> pendingPages = new ArrayList<>();
         final List<Alert> alerts = new ArrayList<>();
         List<String> faulty = List.of("m0");
         boolean routine;
@@ -196,6 +206,7 @@ class ComparisonReportTest {
                     writes,
                     Map.of("OK", 1L),
                     messages,
+                    pendingPages,
                     0,
                     List.of(NO_LEADER, FAILING, DOWN),
                     alerts);

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What one trial did to clients, and how the agent and Prometheus paged for it. */
 record ComparisonScore(ComparedTrial trial, Impact impact) {
@@ -33,6 +34,10 @@ record ComparisonScore(ComparedTrial trial, Impact impact) {
 
         Optional<Page> first() {
             return all.stream().min(Comparator.comparingLong(Page::delayMillis));
+        }
+
+        Pages onlyFired() {
+            return new Pages(all.stream().filter(Page::fired).toList());
         }
 
         Optional<Long> delayMillis() {
@@ -86,11 +91,13 @@ record ComparisonScore(ComparedTrial trial, Impact impact) {
                 .toList();
     }
 
-    /** A page after the repair is too late for an outage, but still wakes somebody if there was none. */
+    /** The agent's pages, counted like those of Prometheus. */
     Pages agent() {
-        return new Pages(messages().stream()
-                .filter(message -> message.pages() && (!isOutage() || message.at() <= trial.faultEndedAt()))
-                .map(this::page)
+        return new Pages(Stream.concat(
+                        messages().stream().filter(Message::pages).map(message -> page(message, true)),
+                        trial.pendingPages().stream()
+                                .filter(any -> !trial.routine())
+                                .map(message -> page(message, false)))
                 .toList());
     }
 
@@ -102,14 +109,14 @@ record ComparisonScore(ComparedTrial trial, Impact impact) {
                 .toList());
     }
 
-    private Page page(Message message) {
+    private Page page(Message message, boolean fired) {
         long delay = message.at() - trial.injectedAt();
         List<String> words = List.of(message.header().split("\\W+"));
         return new Page(
                 message.header(),
                 delay,
                 delay,
-                true,
+                fired,
                 !Collections.disjoint(words, trial.fault().members()));
     }
 

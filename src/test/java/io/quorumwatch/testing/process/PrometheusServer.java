@@ -51,7 +51,7 @@ public final class PrometheusServer implements AutoCloseable {
                 .formatted(interval.toSeconds(), target.getAuthority()));
     }
 
-    /** Like {@link #startOn}, with a label {@code cluster} for each list of targets, and rule files that it evaluates at the same interval. */
+    /** Like {@link #startOn}, with a label {@code cluster} for each list of targets, and rule files that it evaluates every 15 s. */
     public static PrometheusServer startOnClusters(
             List<List<String>> clusters,
             String keptSeries,
@@ -70,19 +70,17 @@ public final class PrometheusServer implements AutoCloseable {
         jobs.add(tls == null ? job : job.put("scheme", "https").put("tls_config", tls));
         return launch(JsonObject.of(
                         "global",
-                        Map.of("scrape_interval", seconds, "evaluation_interval", seconds),
+                        Map.of("scrape_interval", seconds, "evaluation_interval", "15s"),
                         "rule_files",
-                        rules.stream()
-                                .map(file -> file.toAbsolutePath().toString())
-                                .toList(),
+                        absolute(rules),
                         "scrape_configs",
                         jobs)
                 .encode());
     }
 
-    /** Starts it with one job, whose targets are given by their label {@code instance}. It evaluates the rules as often as it scrapes. */
+    /** Starts it with a job whose targets are given by their label {@code instance}, and another. It evaluates the rules as often as it scrapes. */
     public static PrometheusServer startOnInstances(
-            String job, Map<String, String> targets, Duration interval, Path rules) {
+            String job, Map<String, String> targets, Duration interval, List<Path> rules, JsonObject otherJob) {
         String seconds = interval.toSeconds() + "s";
         List<JsonObject> groups = targets.entrySet().stream()
                 .map(each ->
@@ -90,9 +88,13 @@ public final class PrometheusServer implements AutoCloseable {
                 .toList();
         return launch(new JsonObject()
                 .put("global", Map.of("scrape_interval", seconds, "evaluation_interval", seconds))
-                .put("rule_files", List.of(rules.toAbsolutePath().toString()))
-                .put("scrape_configs", List.of(JsonObject.of("job_name", job, "static_configs", groups)))
+                .put("rule_files", absolute(rules))
+                .put("scrape_configs", List.of(JsonObject.of("job_name", job, "static_configs", groups), otherJob))
                 .encode());
+    }
+
+    private static List<String> absolute(List<Path> files) {
+        return files.stream().map(file -> file.toAbsolutePath().toString()).toList();
     }
 
     private static PrometheusServer launch(String text) {
