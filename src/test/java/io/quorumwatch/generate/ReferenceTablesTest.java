@@ -252,9 +252,9 @@ class ReferenceTablesTest {
     @Test
     void signalsAreCurrent() throws IOException {
         Map<String, String> meanings = new HashMap<>();
-        rows("extending/profiles.md", "signals").stream().skip(2).forEach(row -> meanings.put(row.get(0), row.get(1)));
+        rows("extending/new-system.md", "signals").stream().skip(2).forEach(row -> meanings.put(row.get(0), row.get(1)));
         StringBuilder table = table("Signal", "Meaning", "Required by");
-        String page = Files.readString(Path.of("src/docs/extending/profiles.md"));
+        String page = Files.readString(Path.of("src/docs/extending/new-system.md"));
         String namesOnly = page.substring(page.indexOf("These names are also built in"));
         for (Signal signal : Signal.values()) {
             String name = "`" + signal.word() + "`";
@@ -268,22 +268,22 @@ class ReferenceTablesTest {
                             .map(condition -> "`" + condition.key() + "`")
                             .collect(Collectors.joining(", "))));
         }
-        assertCurrent("extending/profiles.md", "signals", table);
+        assertCurrent("extending/new-system.md", "signals", table);
         assertThat(table).doesNotContain(UNDESCRIBED);
     }
 
     /** The keys come from the parser, which lists them when it meets the unknown key {@code x} in each of the profiles. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            extending/profiles.md | profile keys   | x: 1
+            extending/new-system.md | profile keys   | x: 1
             extending/profiles.md | rule keys      | rules: {a: {x: 1}}
             extending/profiles.md | source keys    | signals: {a: {x: 1}}
             extending/profiles.md | log keys       | logs: {a: {x: 1}}
-            extending/profiles.md | role keys      | roles: {x: 1}
-            extending/profiles.md | pages keys     | pages: {x: 1}
-            extending/profiles.md | parameter keys | parameters: {a: {x: 1}}
-            extending/profiles.md | link keys      | links: {x: 1}
-            extending/profiles.md | restart keys   | restart: {x: 1}
+            extending/new-system.md | role keys      | roles: {x: 1}
+            extending/new-system.md | pages keys     | pages: {x: 1}
+            extending/new-system.md | parameter keys | parameters: {a: {x: 1}}
+            extending/new-system.md | link keys      | links: {x: 1}
+            extending/new-system.md | restart keys   | restart: {x: 1}
             extending/profiles.md | condition keys | conditions: {partition: {x: 1}}
             extending/json-profiles.md | request keys     | requests: {a: {x: 1}}
             extending/json-profiles.md | JSON source keys | signals: {a: {request: r, x: 1}}
@@ -323,6 +323,7 @@ class ReferenceTablesTest {
         Set<String> named = new HashSet<>();
         for (String page : List.of(
                 "extending/profiles",
+                "extending/new-system",
                 "extending/json-profiles",
                 "extending/runbooks",
                 "extending/questions",
