@@ -5,6 +5,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -238,23 +239,7 @@ public record Incident(
 
     /** The same, with something else having just happened to it. */
     public Incident in(IncidentState happened) {
-        return new Incident(
-                watched,
-                id,
-                happened,
-                at,
-                openedAt,
-                resolvedAt,
-                severity,
-                conditions,
-                causes,
-                resolution,
-                impact,
-                durations,
-                facts,
-                summary,
-                outage,
-                situations);
+        return copy(next -> next.state = happened);
     }
 
     /** Returns this incident resolved because its cluster was removed. */
@@ -264,127 +249,52 @@ public record Incident(
 
     /** Returns this incident resolved; the reason is null if it is not known. */
     public Incident resolvedAs(@Nullable Resolution reason, Instant time) {
-        return new Incident(
-                watched,
-                id,
-                IncidentState.RESOLVED,
-                time,
-                openedAt,
-                time,
-                severity,
-                conditions.stream().map(IncidentCondition::calmed).toList(),
-                causes,
-                reason,
-                null,
-                durations,
-                facts.stream().filter(fact -> fact.kind().isChange()).toList(),
-                null,
-                outage == null ? null : outage.ended(time));
+        return copy(next -> {
+            next.state = IncidentState.RESOLVED;
+            next.at = time;
+            next.resolvedAt = time;
+            next.conditions = conditions.stream().map(IncidentCondition::calmed).toList();
+            next.resolution = reason;
+            next.impact = null;
+            next.facts = facts.stream().filter(fact -> fact.kind().isChange()).toList();
+            next.summary = null;
+            next.outage = outage == null ? null : outage.ended(time);
+            next.situations = List.of();
+        });
     }
 
     /** Returns this incident under its cluster's new name. The id stays. */
     public Incident renamed(String cluster) {
-        return new Incident(
-                cluster,
-                id,
-                state,
-                at,
-                openedAt,
-                resolvedAt,
-                severity,
-                conditions,
-                causes,
-                resolution,
-                impact,
-                durations,
-                facts,
-                null,
-                outage,
-                situations);
+        return copy(next -> {
+            next.watched = cluster;
+            next.summary = null;
+        });
     }
 
     /** Returns this incident with other causes. */
     public Incident withCauses(List<RankedCause> ranked) {
-        return new Incident(
-                watched,
-                id,
-                state,
-                at,
-                openedAt,
-                resolvedAt,
-                severity,
-                conditions,
-                ranked,
-                resolution,
-                impact,
-                durations,
-                facts,
-                null,
-                outage,
-                situations);
+        return copy(next -> {
+            next.causes = ranked;
+            next.summary = null;
+        });
     }
 
     /** Returns this incident with other situations. */
     public Incident withSituations(List<Situation> matches) {
-        return new Incident(
-                watched,
-                id,
-                state,
-                at,
-                openedAt,
-                resolvedAt,
-                severity,
-                conditions,
-                causes,
-                resolution,
-                impact,
-                durations,
-                facts,
-                null,
-                outage,
-                matches);
+        return copy(next -> {
+            next.situations = matches;
+            next.summary = null;
+        });
     }
 
     /** Returns this incident with the text that states it. */
     public Incident withSummary(String text) {
-        return new Incident(
-                watched,
-                id,
-                state,
-                at,
-                openedAt,
-                resolvedAt,
-                severity,
-                conditions,
-                causes,
-                resolution,
-                impact,
-                durations,
-                facts,
-                text,
-                outage,
-                situations);
+        return copy(next -> next.summary = text);
     }
 
     /** Returns this incident with another outage. */
     public Incident withOutage(@Nullable Outage next) {
-        return new Incident(
-                watched,
-                id,
-                state,
-                at,
-                openedAt,
-                resolvedAt,
-                severity,
-                conditions,
-                causes,
-                resolution,
-                impact,
-                durations,
-                facts,
-                summary,
-                next,
-                situations);
+        return copy(copy -> copy.outage = next);
     }
 
     /** Returns the id of an incident that opens at this time. */
@@ -413,5 +323,56 @@ public record Incident(
     /** The likeliest cause. */
     public RankedCause firstCause() {
         return causes.get(0);
+    }
+
+    private Incident copy(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return new Incident(
+                copy.watched,
+                id,
+                copy.state,
+                copy.at,
+                openedAt,
+                copy.resolvedAt,
+                severity,
+                copy.conditions,
+                copy.causes,
+                copy.resolution,
+                copy.impact,
+                durations,
+                copy.facts,
+                copy.summary,
+                copy.outage,
+                copy.situations);
+    }
+
+    /** The components that can change. */
+    private final class Copy {
+        String watched = Incident.this.watched;
+        IncidentState state = Incident.this.state;
+        Instant at = Incident.this.at;
+
+        @Nullable
+        Instant resolvedAt = Incident.this.resolvedAt;
+
+        List<IncidentCondition> conditions = Incident.this.conditions;
+        List<RankedCause> causes = Incident.this.causes;
+
+        @Nullable
+        Resolution resolution = Incident.this.resolution;
+
+        @Nullable
+        Impact impact = Incident.this.impact;
+
+        List<IncidentFact> facts = Incident.this.facts;
+
+        @Nullable
+        String summary = Incident.this.summary;
+
+        @Nullable
+        Outage outage = Incident.this.outage;
+
+        List<Situation> situations = Incident.this.situations;
     }
 }

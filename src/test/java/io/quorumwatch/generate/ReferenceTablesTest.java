@@ -252,7 +252,9 @@ class ReferenceTablesTest {
     @Test
     void signalsAreCurrent() throws IOException {
         Map<String, String> meanings = new HashMap<>();
-        rows("extending/new-system.md", "signals").stream().skip(2).forEach(row -> meanings.put(row.get(0), row.get(1)));
+        rows("extending/new-system.md", "signals").stream()
+                .skip(2)
+                .forEach(row -> meanings.put(row.get(0), row.get(1)));
         StringBuilder table = table("Signal", "Meaning", "Required by");
         String page = Files.readString(Path.of("src/docs/extending/new-system.md"));
         String namesOnly = page.substring(page.indexOf("These names are also built in"));
