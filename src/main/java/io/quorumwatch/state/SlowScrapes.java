@@ -8,6 +8,7 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,28 +66,35 @@ record SlowScrapes(ClusterState cluster, List<ObservedMember> members, Instant n
     }
 
     private boolean awaitsRound() {
-        Duration half = cadence().interval().dividedBy(2);
-        return cadence().isSlow() && !members.stream().allMatch(member -> wasScrapedWithin(half, member));
+        Instant previousRound =
+                cluster.reading().askedAt().minus(cadence().interval().dividedBy(2));
+        return cadence().isSlow() && !members.stream().allMatch(member -> wasScrapedAfter(previousRound, member));
     }
 
-    /** Whether this round has found a majority stopped, and no further one is due before an election would have ended. */
+    /** Whether a majority was found stopped at the same time, and no further round is due before an election would have ended. */
     boolean leaveMajorityStopped(Instant unprovenSince) {
         Cadence cadence = cadence();
-        return cadence.isSlow()
-                && cluster.plan().needsQuorum()
-                && !now.plus(cadence.interval()).isBefore(unprovenSince.plus(cadence.electionTime()))
-                && !cluster.picture(now)
-                        .quorum()
-                        .voters()
-                        .haveMajorityWithout(voter -> voter.kind() == Presence.Kind.STOPPED
-                                && wasScrapedWithin(Cadence.JITTER, cluster.member(voter.member())));
+        if (!cadence.isSlow()
+                || !cluster.plan().needsQuorum()
+                || now.plus(cadence.interval()).isBefore(unprovenSince.plus(cadence.electionTime()))) {
+            return false;
+        }
+        // In a rolling restart, the member that refused before the latest stop is back.
+        Instant latestStop = members.stream()
+                .filter(ObservedMember::stopped)
+                .map(member -> Objects.requireNonNull(member.failingSince()))
+                .reduce(Instant.EPOCH, Instants::later);
+        return !cluster.picture(now)
+                .quorum()
+                .voters()
+                .haveMajorityWithout(voter -> voter.kind() == Presence.Kind.STOPPED
+                        && wasScrapedAfter(latestStop.minus(Cadence.JITTER), cluster.member(voter.member())));
     }
 
     /** A member without an endpoint is never waited for. */
-    private boolean wasScrapedWithin(Duration period, @Nullable ObservedMember member) {
+    private static boolean wasScrapedAfter(Instant time, @Nullable ObservedMember member) {
         MemberReading latest = member == null ? null : member.latest();
-        return latest == null
-                || latest.askedAt().isAfter(cluster.reading().askedAt().minus(period));
+        return latest == null || latest.askedAt().isAfter(time);
     }
 
     private Cadence cadence() {

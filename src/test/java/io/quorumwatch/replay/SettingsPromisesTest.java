@@ -2,7 +2,10 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.incident.Readiness;
+import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
 import java.time.Instant;
@@ -173,6 +176,26 @@ class SettingsPromisesTest {
         assertThat(outcome.wakes())
                 .as("%s\nwithout the waits: %s", describe(outcome), usual)
                 .hasSizeLessThanOrEqualTo(usual.wakes().size());
+    }
+
+    @Test
+    void healthFailsWhenTheSurvivorNoticesThatAMajorityHasStopped() {
+        WatchPlan plan = ModelEvaluation.plan(60);
+        Instant start = SettingsWorld.START;
+        ModelEvaluation agent =
+                new ModelEvaluation(plan, ClusterMemory.of(plan, start, null, List.of()), null, change -> {}, start);
+        EtcdModel etcd = new EtcdModel();
+        IntStream.range(0, EtcdModel.MEMBERS).forEach(member -> agent.scrape(etcd, member, start));
+        // The leader's extra scrape is too early to show its lost links.
+        agent.scrape(etcd, 0, start.plusSeconds(20), true);
+        List.of(1, 2).forEach(etcd::stop);
+        List.of(1, 2).forEach(member -> agent.scrape(etcd, member, start.plusSeconds(20), true));
+
+        etcd.tick();
+        Instant probed = start.plusSeconds(29);
+        agent.scrape(etcd, 0, probed, true);
+
+        assertThat(Readiness.of(agent.health(probed), "kv").ready()).isFalse();
     }
 
     @Test
