@@ -102,12 +102,13 @@ causes:
         then: {run: disarm}
       - if: [database-full]
         unless: &data-in-doubt [corruption-alarm, revision-diverged, quorum-lost, leader-absent]
-        brief: &database-full-brief >-
-          If {member} has a lower quota than its peers, raise it. Otherwise stop any client that is filling the database, and free space with
-          the full procedure, which discards old revisions.
+        # The alarm can name a member that has room, so the step leaves the names to the title.
+        brief: >-
+          If a full member has a lower quota than its peers, raise it. Otherwise stop any client that is filling the database, and free space
+          with the full procedure, which discards old revisions.
         intro: >-
-          If --quota-backend-bytes is lower on {member} than on its peers, raise it and disarm the alarm. Otherwise free space in the
-          database first.
+          If --quota-backend-bytes is lower on a full member than on its peers, raise it and disarm the alarm. Otherwise free space in
+          the database first.
         backup: &snapshot >-
           Point etcdctl at one voter and take a backup, outside etcd's volume, with `etcdctl snapshot save backup-$(date +%s).db`.
         destructive:
@@ -147,7 +148,9 @@ causes:
     remedy:
       - if: [database-quota-low]
         unless: *data-in-doubt
-        brief: *database-full-brief
+        brief: >-
+          If {member} has a lower quota than its peers, raise it. Otherwise stop any client that is filling the database, and free space with
+          the full procedure, which discards old revisions.
         intro: Free space in the database before it is full.
         backup: *snapshot
         destructive: [*compact, *check-space, *defragment, ["If this frees too little, the quota is too small.", *raise-quota]]

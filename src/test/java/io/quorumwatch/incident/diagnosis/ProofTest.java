@@ -159,7 +159,7 @@ class ProofTest {
 
         assertThat(ranking.causes.get(0).next().lines())
                 .startsWith(
-                        "If --quota-backend-bytes is lower on m1 than on its peers, raise it and disarm the alarm. Otherwise free space in the database first.")
+                        "If --quota-backend-bytes is lower on a full member than on its peers, raise it and disarm the alarm. Otherwise free space in the database first.")
                 .extracting(line -> line.substring(0, 2))
                 .containsExactly("If", "1.", "2.", "3.", "4.", "5.", "6.");
     }
