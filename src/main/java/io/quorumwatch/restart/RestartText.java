@@ -149,7 +149,8 @@ final class RestartText {
     }
 
     String sharedId() {
-        return target.name() + " and another process both lead under one member id, and a restart does not join them."
+        return target.name()
+                + " leads under a member id that another process also has, and a restart does not join them."
                 + " This ends when each has its own id; see `quorumwatch explain "
                 + state.plan().watched() + "`.";
     }

@@ -392,9 +392,11 @@ public final class ClusterState {
         return droppedVoters;
     }
 
-    /** Whether the member leads, and another process is proven to lead under the same id. The id still has only one vote. */
+    /** Whether the member is one of several leaders, and another process is proven to run under its id. The id still has only one vote. */
     public boolean leadsUnderSharedId(String name) {
-        return sharedIds.hasRival(name);
+        return sharedIds.hasRival(name)
+                && claimants.size() > 1
+                && claimants.stream().anyMatch(member -> member.name().equals(name));
     }
 
     /** Whether every member that has an endpoint has been scraped, successfully or not. */
@@ -513,6 +515,11 @@ public final class ClusterState {
                     && (membership.group().contains(member.name()) || sharedIds.hasRival(member.name()))) {
                 claimants.add(member);
             }
+        }
+        // A second process under a member's id shows a split, but never that the cluster has a leader.
+        if (!sharedIds.pairs().isEmpty()
+                && claimants.stream().filter(member -> !member.stopped()).count() < 2) {
+            claimants.removeIf(member -> !membership.group().contains(member.name()));
         }
         return claimants;
     }

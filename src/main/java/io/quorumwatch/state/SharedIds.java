@@ -12,12 +12,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes two leading processes with one member id from two addresses of one leader. Immutable.
+ * Distinguishes two processes with one member id from two addresses of one process, if at least one of them leads. Immutable.
  *
  * <p>Three consecutive rounds must show start times that differ, or a counter that is lower at the later scrape. A single process shows
  * either once, when it restarts between two scrapes.
  *
- * @param pairs the comparison of each two members that lead under one id
+ * @param pairs the comparison of each two such members
  */
 record SharedIds(Map<Set<String>, Comparison> pairs) {
 
@@ -69,7 +69,7 @@ record SharedIds(Map<Set<String>, Comparison> pairs) {
         Map<Set<String>, Comparison> next = new HashMap<>(pairs);
         next.keySet().removeIf(pair -> pair.contains(scraped.name()));
         for (ObservedMember other : members) {
-            if (!other.equals(scraped) && leadUnderOneId(scraped, other)) {
+            if (!other.equals(scraped) && needsComparison(scraped, other)) {
                 Set<String> pair = Set.of(scraped.name(), other.name());
                 next.put(pair, pairs.getOrDefault(pair, Comparison.NONE).with(scraped, other, now));
             }
@@ -77,7 +77,7 @@ record SharedIds(Map<Set<String>, Comparison> pairs) {
         return new SharedIds(Map.copyOf(next));
     }
 
-    /** Whether the member leads, and another process is proven to lead under its id. */
+    /** Whether another process is proven to run under the member's id. */
     boolean hasRival(String member) {
         return !pairs.isEmpty()
                 && pairs.entrySet().stream()
@@ -85,15 +85,16 @@ record SharedIds(Map<Set<String>, Comparison> pairs) {
                                 && pair.getValue().provenAt() != null);
     }
 
-    private static boolean leadUnderOneId(ObservedMember one, ObservedMember other) {
-        return mayLead(one)
-                && mayLead(other)
+    private static boolean needsComparison(ObservedMember one, ObservedMember other) {
+        return (one.signals().isTrue(Signal.LEADS) || other.signals().isTrue(Signal.LEADS))
+                && mayBeOneRunningProcess(one)
+                && mayBeOneRunningProcess(other)
                 && one.identity() != null
                 && Objects.equals(one.identity(), other.identity());
     }
 
-    private static boolean mayLead(ObservedMember member) {
-        return member.signals().isTrue(Signal.LEADS) && !member.stopped() && !member.loadBalanced();
+    private static boolean mayBeOneRunningProcess(ObservedMember member) {
+        return !member.stopped() && !member.loadBalanced();
     }
 
     private static boolean areTwoProcesses(ObservedMember one, ObservedMember other) {

@@ -81,6 +81,20 @@ class SharedIdsTest {
         assertThat(state.leadsUnderSharedId("server-1")).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, server-2 server-3", "0, ''"})
+    void aCloneOfAFollowerCountsOnlyAsASecondLeader(int otherLeads, String leaders) {
+        state = ClusterState.initial(Committee.of(3));
+        for (int round = 0; round < 5; round++) {
+            scrape("server-1", "a", 0, Signal.START_TIME, 100);
+            scrape("server-2", "b", otherLeads, Signal.START_TIME, 100);
+            scrape("server-3", "a", 1, Signal.START_TIME, 200);
+        }
+
+        assertThat(String.join(" ", state.leaders(now))).isEqualTo(leaders);
+        assertThat(state.leadsUnderSharedId("server-1")).isFalse();
+    }
+
     private void rounds(int count, Signal signal, double first, double second) {
         for (int round = 0; round < count; round++) {
             scrape("server-1", "a", signal, first);
@@ -89,9 +103,13 @@ class SharedIdsTest {
     }
 
     private void scrape(String member, String id, Signal signal, double value) {
+        scrape(member, id, 1, signal, value);
+    }
+
+    private void scrape(String member, String id, int leads, Signal signal, double value) {
         now = now.plusMillis(500);
         Signals signals =
-                Reading.of(member).with(Signal.LEADS, 1).with(signal, value).signals();
+                Reading.of(member).with(Signal.LEADS, leads).with(signal, value).signals();
         MemberStatus status = new MemberStatus(
                 null, null, null, List.of(new Peer(id, "default", false)), List.of(), false, null, null);
         state = state.with(new MemberReading(
