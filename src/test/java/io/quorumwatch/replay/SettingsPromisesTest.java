@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The promises on a model etcd, whose interval, phase, longer waits and faults the seed draws. {@link SettingsOutcome} checks the others. */
 @Tag("simulation")
@@ -213,6 +214,26 @@ class SettingsPromisesTest {
         assertThat(outcome.wakes())
                 .as("the outage and its relapse: %s", outcome)
                 .hasSize(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {30, 60})
+    void aRelapseThatIsConfirmedLateDoesNotWaitAgain(int seconds) {
+        world = new SettingsWorld(true);
+        interval = seconds;
+        settings = new Settings(Duration.ofSeconds(seconds), Duration.ZERO, Duration.ofMinutes(2), Duration.ZERO);
+        List.of(1, 2).forEach(member -> world.stop(130, member));
+        world.repair(355);
+        int relapse = 465;
+        List.of(1, 2).forEach(member -> world.vanish(relapse, member));
+
+        SettingsOutcome usual = watch(settings.withInterval(Duration.ofSeconds(1)), 900);
+        SettingsOutcome outcome = watch(settings, 900);
+
+        assertThat(outcome.wakes()).as(describe(outcome)).hasSize(2);
+        assertThat(outcome.wakes().get(1))
+                .as(describe(outcome))
+                .isBeforeOrEqualTo(usual.wakes().get(1).plusSeconds(2L * seconds));
     }
 
     private void draw(int seed, int promise) {
