@@ -132,8 +132,6 @@ public final class MemberDiscovery extends VerticleBase {
             listings.clear();
             Map<String, ClusterConfig> previous = new HashMap<>(merged);
             merged.clear();
-            Promise<AgentConfig> promise = Promise.promise();
-            first = promise;
             Set<String> gone = new HashSet<>(clusters.keySet());
             Map<String, Long> sharing = config.clusters().stream()
                     .filter(cluster -> cluster.discover() != null)
@@ -151,6 +149,9 @@ public final class MemberDiscovery extends VerticleBase {
             }
             gone.forEach(this::forget);
             problems.keepOnly(clusters.keySet());
+            // A source can answer inside the loop above, which must not complete the result without the later clusters.
+            Promise<AgentConfig> promise = Promise.promise();
+            first = promise;
             Objects.requireNonNull(patience).setIn(settings.firstWithin());
             if (unanswered.isEmpty()) {
                 settle();

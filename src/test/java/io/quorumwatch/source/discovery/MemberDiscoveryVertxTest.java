@@ -139,6 +139,16 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
         assertThat(nextNames()).containsExactly("a.kv.internal:2379");
     }
 
+    /** A stored roster can be read before the next cluster is reached. That is a race, so this repeats the start. */
+    @Test
+    void theFirstResultHasEveryCluster() throws TimeoutException {
+        for (int start = 0; start < 200; start++) {
+            AgentConfig config = config(cluster("a" + start, List.of(), null), cluster("b" + start, List.of(), null));
+
+            assertThat(watch(config).clusters()).hasSize(2);
+        }
+    }
+
     /** The agent's start waits for it, and its stop for that start. */
     @Test
     void whoWaitsForTheFirstAnswersIsToldThatItIsStopped(Vertx vertx) throws TimeoutException {
