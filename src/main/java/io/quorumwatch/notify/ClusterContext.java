@@ -104,7 +104,11 @@ public record ClusterContext(
             links.put(INCIDENT_URL, baseUrl + (own ? "/health/agent" : "/#/incidents/" + encode(incident.id())));
         }
         if (runbookUrl != null && condition != null) {
-            links.put(RUNBOOK_URL, runbookUrl + "#" + encode(anchor(incident, condition)));
+            // A page goes out even if its causes cannot be read.
+            String anchor = conditions
+                    .barrier()
+                    .call("the incident summary", () -> anchor(incident, condition), condition::condition);
+            links.put(RUNBOOK_URL, runbookUrl + "#" + encode(anchor));
         }
         return links;
     }

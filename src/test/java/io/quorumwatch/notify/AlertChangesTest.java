@@ -359,7 +359,9 @@ class AlertChangesTest {
 
         assertThat(world.receivers)
                 .allSatisfy(each -> assertThat(each.last().json().encode())
-                        .contains("https://watch.test/#/incidents/kv-", "https://watch.test/runbook/kv#quorum-lost"));
+                        .contains(
+                                "https://watch.test/#/incidents/kv-",
+                                "https://watch.test/runbook/kv#cause-member-stopped"));
     }
 
     @Test
