@@ -104,7 +104,7 @@ class RaftGroupVertxTest {
         world.run(60);
 
         assertNeverDown();
-        assertThat(world.incident().summary()).startsWith("orders is serving, but n2");
+        assertThat(world.incident().summary()).startsWith("orders is serving, but the applied index of n2");
     }
 
     @Test

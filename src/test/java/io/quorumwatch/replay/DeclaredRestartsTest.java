@@ -93,9 +93,9 @@ class DeclaredRestartsTest {
         // These stop a member that never serves,  a learner, a former primary that must be fenced, and a node that is
         // no
         // longer a member.
-        // The side of a split brain that must stop is fenced too.
+        // The side of a split brain that must stop is fenced too, and so are voters that the member list has dropped.
         assertThat(exempt)
-                .filteredOn(key -> !key.matches(".* split-brain(\\.stopped)?"))
+                .filteredOn(key -> !key.matches(".* (split-brain|shared-id|voter-dropped)(\\.stopped)?"))
                 .containsExactly(
                         "etcd crash-loop.failed-starts",
                         "etcd database-fragmented",

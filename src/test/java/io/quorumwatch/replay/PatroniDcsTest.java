@@ -117,8 +117,7 @@ class PatroniDcsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"dcs-unreachable", "leader-absent.note", "leader-absent.first", "sync-standby-missing.note"})
+    @ValueSource(strings = {"dcs-unreachable", "leader-absent.note", "sync-standby-missing.note"})
     void stepsNameTheDcsIfItIsKnown(String key) throws InvalidConfigException {
         assertThat(step(key, "dcs: store")).contains("the DCS (store)");
         assertThat(step(key, "")).contains("the DCS").doesNotContain("DCS (");

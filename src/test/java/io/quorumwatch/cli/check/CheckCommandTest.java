@@ -54,9 +54,10 @@ class CheckCommandTest {
         Ended json = cli.run("check", "--config", file.toString(), "--format", "json");
         assertThat(json.outLines())
                 .filteredOn(line -> line.contains("\"kind\":\"warning\""))
-                .singleElement()
-                .satisfies(line ->
-                        assertThat(new JsonObject(line).getString("key")).isEqualTo("acme.mainnet.poll-every"));
+                .extracting(
+                        line -> new JsonObject(line).getString("key") + " " + new JsonObject(line).getString("reason"))
+                .containsExactly(
+                        "acme.mainnet.poll-every long_interval", "acme.mainnet.poll-every longer_than_round_deadline");
     }
 
     @Test

@@ -121,6 +121,8 @@ class ConfigWarningTest {
                             members: [{name: s1, metrics: "http://127.0.0.1:2379/metrics"}]
                         """;
         assertThat(keys(yaml.formatted("15s"))).isEmpty();
-        assertThat(keys(yaml.formatted("16s"))).containsExactly("acme.poll-every");
+        assertThat(keys(yaml.formatted("16s")))
+                .as("the interval's cost, and the round deadline")
+                .containsExactly("acme.poll-every", "acme.poll-every");
     }
 }
