@@ -10,23 +10,24 @@ import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.List;
 
-/** Separate processes that lead under one member id, each with data of its own. */
+/** Several leaders, of which at least one has the member id of another process. */
 final class SharedIdDiagnosis implements Diagnosis {
 
     private static final String CAUSE = "shared-id";
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        List<String> leaders = file.state().members().stream()
+        List<String> sharing = file.state().members().stream()
                 .map(ObservedMember::name)
                 .filter(file.state()::leadsUnderSharedId)
                 .toList();
+        List<String> leaders = sharing.size() == 1 ? file.state().leaders(now) : sharing;
         if (leaders.size() < 2) {
             return List.of();
         }
         String names = Prose.list(leaders);
-        Fact separate =
-                Fact.observed(() -> names + " lead under one member id, but their start times or counters differ");
+        Fact separate = Fact.observed(() -> "the member id of " + Prose.list(sharing)
+                + " is in use at several addresses, whose start times or counters differ");
         return List.of(Hypothesis.proven(
                 CAUSE, null, List.of(separate), () -> Step.of(CAUSE).with("leaders", names)));
     }

@@ -413,7 +413,7 @@ causes:
       step: Correct the address of {member} or {detail.original} in the agent's configuration.
       action: {repair: agent}
   shared-id:
-    summary: Separate processes lead under one member id, so each accepts writes that the others lack.
+    summary: Several processes lead, and a member id is in use twice. Each accepts writes that the others lack.
     proof: Their start times or counters differ in three consecutive rounds.
     scope: cluster
     explains: [voter-unwatched, history-lost, connectivity, leadership, history, progress]

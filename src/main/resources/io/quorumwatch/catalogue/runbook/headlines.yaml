@@ -64,7 +64,7 @@ certificate-expiring: a certificate for {subjects} {is} at or near its expiry
 disk-stalled: "{subjects} {is} completing no writes"
 disk-slow: disk writes on {subjects} {are} slow
 disk-full: "{subjects} {cannot} write to disk"
-shared-id: "{detail.leaders} {are} leading separately under one member id (split brain)"
+shared-id: "{detail.leaders} {are} leading separately, with a duplicate member id (split brain)"
 voter-dropped: "{subjects} {is} no longer in the member list"
 voter-dropped.stopped: "{subjects} {is} no longer in the member list"
 split-brain: "{subjects} {is} acting as a second {term:leader} (split brain)"
