@@ -21,6 +21,9 @@ final class IncidentReplica {
     /** Whether the incident is only known from an agent that is joining, and this agent has not seen its fault yet. */
     private boolean unconfirmed;
 
+    /** The incident that this agent had when it last joined. The others {@linkplain #adopt adopt} it themselves. */
+    private @Nullable String offeredId;
+
     /** It outlives its incident, because the agent that reports the next outage may not have seen this one. */
     private @Nullable Outage latestOutage;
 
@@ -82,6 +85,7 @@ final class IncidentReplica {
     /** Makes the next {@link #merge} prefer any later incident, because this agent may have missed the resolution of its own. */
     void markStale() {
         stale = true;
+        offeredId = current == null ? null : current.id();
     }
 
     void merge(List<SharedIncident> copies) {
@@ -121,6 +125,16 @@ final class IncidentReplica {
 
     boolean isUnconfirmed() {
         return unconfirmed;
+    }
+
+    /** Whether an agent with this copy needs the local one. Call it after the {@link #merge} that included that copy. */
+    boolean isAheadOf(@Nullable SharedIncident theirs) {
+        if (current == null) {
+            return false;
+        }
+        return theirs == null
+                ? !current.open() || !current.id().equals(offeredId)
+                : !theirs.version().equals(current.version());
     }
 
     /** Returns what has changed since the last call. */

@@ -198,15 +198,17 @@ final class SharedCluster {
             return new ClusterEntry(spec, own, null, deliveries.receipts(false), null);
         }
         publish(own, now);
-        boolean relay = rank == 0 || ownership.watch() != null;
-        return new ClusterEntry(
-                spec, own, relay || isForgotten(entries) ? incident.current() : null, deliveries.receipts(relay), null);
+        boolean relay = rank == 0 || ownership.watch() != null || isAheadOfNotifier(entries);
+        return new ClusterEntry(spec, own, relay ? incident.current() : null, deliveries.receipts(relay), null);
     }
 
-    /** Whether the notifier lacks the last resolved incident, as after losing its disk. The next outage would reuse that one's alert. */
-    private boolean isForgotten(Map<String, ClusterEntry> entries) {
-        return !hasOpenIncident()
-                && entries.getOrDefault(notifiers().get(0), ClusterEntry.EMPTY).incident() == null;
+    /**
+     * Whether the notifier lacks this agent's copy of the incident, because it has lost its disk or its predecessor died while sharing a change.
+     * Without it, the next outage would reuse a resolved incident's alert, and an open incident would never change or resolve here.
+     */
+    private boolean isAheadOfNotifier(Map<String, ClusterEntry> entries) {
+        return incident.isAheadOf(
+                entries.getOrDefault(notifiers().get(0), ClusterEntry.EMPTY).incident());
     }
 
     private void assign(Map<String, AgentStatus> live, Map<String, ClusterEntry> entries, long nanos) {

@@ -65,6 +65,45 @@ class FailoverTest {
         assertResolvesOnlyAfterRepair(fleet);
     }
 
+    /** The owner dies just after opening an incident, which has reached the last agent but not the successor. */
+    private static SimulatedFleet withIncidentOnlyOnTheStandby() {
+        SimulatedFleet fleet = new SimulatedFleet(1);
+        Node successor = fleet.ranked(1);
+        Node standby = fleet.ranked(2);
+        fleet.faults.add(OUTAGE);
+        fleet.run(2);
+        fleet.network.freeze(successor.name);
+        fleet.run(2);
+        fleet.kill(fleet.ranked(0));
+        fleet.network.thaw(successor.name);
+        assertThat(standby.open()).isNotNull();
+        assertThat(successor.open()).isNull();
+        return fleet;
+    }
+
+    @Test
+    void aStandbyFollowsTheSuccessorThatMissedTheOpening() {
+        SimulatedFleet fleet = withIncidentOnlyOnTheStandby();
+        fleet.faults.add(SLOW_DISK);
+        fleet.run(70);
+        assertThat(fleet.nodes.values())
+                .extracting(Node::open)
+                .containsOnly(fleet.ranked(0).open());
+        assertThat(fleet.ranked(1).open().conditions()).hasSize(2);
+        fleet.faults.clear();
+        fleet.run(35);
+        assertThat(fleet.nodes.values()).extracting(Node::open).containsOnlyNulls();
+    }
+
+    @Test
+    void anIncidentResolvesAlthoughTheSuccessorNeverSawItsFault() {
+        SimulatedFleet fleet = withIncidentOnlyOnTheStandby();
+        fleet.faults.clear();
+        fleet.run(45);
+        assertThat(fleet.notifications()).containsExactly(OPENED, RESOLVED);
+        assertThat(fleet.nodes.values()).extracting(Node::open).containsOnlyNulls();
+    }
+
     @Test
     void theOldOwnerWatchesUntilTheNewOneIsReady() {
         SimulatedFleet fleet = new SimulatedFleet(1);
