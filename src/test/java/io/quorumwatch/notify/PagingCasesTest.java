@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,30 @@ class PagingCasesTest {
         world.run(200);
 
         assertThat(receivers.pagerDuty.open()).hasSize(clusters);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, true", "0, false", "1, false"})
+    void anAgentThatRejoinsDoesNotReviveTheLabelsOfItsIsolation(int index, boolean cutFromReceivers) {
+        begin(1, 2, true, false);
+        ModelAgent isolated = world.agents.get(index);
+        world.beginLesserPage(C0, world.agents);
+        world.run(60);
+        world.beginOutage(C0);
+        world.run(2);
+
+        world.network.split(Set.of(isolated.toString()));
+        isolated.blind = true;
+        isolated.notifier.link.cut = cutFromReceivers;
+        world.run(50);
+        world.network.heal();
+        isolated.blind = false;
+        isolated.notifier.link.cut = false;
+        world.run(120);
+        world.repair();
+        world.run(5);
+
+        assertThat(episodes()).containsExactlyInAnyOrder("fault", "outage");
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 record LabelSets(AlertTable table, Receipts receipts) {
 
     private static final String FAULT_START = "fault-start";
+    private static final String ENDED_FAULT_START = "ended-fault-start";
     private static final String EPISODE_LABEL = "episode-label";
 
     /** Only a new label set gains the episode label, and only if every agent would add it. Otherwise Alertmanager would notify again. */
@@ -53,18 +54,19 @@ record LabelSets(AlertTable table, Receipts receipts) {
         receipts.add(sent, true);
         Instant faultStart = sent.faultStart();
         if (faultStart != null) {
-            receipts.mark(sent, FAULT_START, faultStart);
+            receipts.mark(sent, sent.resolved() ? ENDED_FAULT_START : FAULT_START, faultStart);
         }
         if (sent.episodeLabel()) {
             receipts.mark(sent, EPISODE_LABEL, sent.content().openedAt());
         }
     }
 
-    /** Returns the alert with the labels that the fleet has sent in its incident. */
+    /** Returns the alert with the labels that the fleet has sent in its incident. Those of an alert that has ended would page again. */
     Alert asSentByFleet(Alert alert) {
         Instant openedAt = alert.content().openedAt();
         Instant faultStart = receipts.lastMark(alert, FAULT_START);
-        return alert.withFaultStart(faultStart.isAfter(openedAt) ? faultStart : null)
+        boolean current = faultStart.isAfter(openedAt) && !receipts.hasMark(alert, ENDED_FAULT_START, faultStart);
+        return alert.withFaultStart(current ? faultStart : null)
                 .withEpisodeLabel(
                         !receipts.lastMark(alert, EPISODE_LABEL).isBefore(openedAt.truncatedTo(ChronoUnit.MILLIS)));
     }
