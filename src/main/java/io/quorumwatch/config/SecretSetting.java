@@ -45,9 +45,9 @@ final class SecretSetting {
         String raw = setting.characters();
         if (raw.codePoints().allMatch(OneLine::isPrintable)) {
             String text = setting.text();
-            return text == null ? null : text.strip();
+            return text == null ? null : SecretText.strip(text);
         }
-        String text = raw.strip();
+        String text = SecretText.strip(raw);
         if (text.isEmpty() || text.length() > Setting.LONGEST_TEXT || !SecretText.isOneLine(text)) {
             refuse(setting, "a single line of text");
             return null;

@@ -1,15 +1,23 @@
 package io.quorumwatch.config;
 
+import java.util.regex.Pattern;
+
 /** What stands in a file with a secret. */
 public final class SecretText {
+
+    private static final String SPACE = "[\\p{javaWhitespace}\\p{Z}\\u200B\\uFEFF]";
+    private static final Pattern PADDING = Pattern.compile("\\A" + SPACE + "+|(?<!" + SPACE + ")" + SPACE + "++\\z");
 
     private SecretText() {}
 
     /** The secret, without the space around it that editors leave. */
     public static String of(byte[] content) {
-        return new String(content, ConfigFile.charset(content))
-                .replaceFirst("^\\uFEFF", "")
-                .strip();
+        return strip(new String(content, ConfigFile.charset(content)));
+    }
+
+    /** Also removes a byte order mark, and the no-break and zero-width spaces that a copy from a web page can bring. */
+    static String strip(String text) {
+        return PADDING.matcher(text).replaceAll("");
     }
 
     /** Whether it is one line of text: a second one would break the header that it is sent in. */
