@@ -58,9 +58,11 @@ final class OutageWait {
     /** Adds the time since the last call. The warm-up of an evaluation counts only if the cluster is proven to be down. */
     void observe(ClusterState state, OutageSigns signs, boolean warmedUp, Instant now) {
         ServiceTimeline timeline = state.timeline();
+        // With a long interval, a relapse is confirmed long after the latest proof of service.
+        Instant servedUntil = Objects.requireNonNullElse(timeline.servedUntil(), now);
         if (!counting
                 && since != null
-                && !servedUntil(timeline, now).isBefore(interruptedUntil.plus(LongerWaits.forOutage(state.plan())))) {
+                && !servedUntil.isBefore(interruptedUntil.plus(LongerWaits.forOutage(state.plan())))) {
             since = null;
             used = Duration.ZERO;
         }
@@ -75,15 +77,6 @@ final class OutageWait {
             markInterrupted(now, now);
         }
         counting = timeline.isDown() || signs.proven() || (signs.present() && warmedUp);
-    }
-
-    /** The latest proof of service. With a long interval, a relapse is confirmed long after it. */
-    private static Instant servedUntil(ServiceTimeline timeline, Instant now) {
-        return timeline.periods().stream()
-                .filter(period -> period.kind() == ServiceTimeline.Kind.SERVING)
-                .map(ServiceTimeline.Period::until)
-                .reduce(Instants::later)
-                .orElse(now);
     }
 
     private void add(Instant from, Instant until) {

@@ -221,6 +221,15 @@ public final class ServiceTimeline {
         return period != null && period.kind == Kind.DOWN ? period : null;
     }
 
+    /** The end of the latest recent period in which the cluster served; null if there is none. */
+    public @Nullable Instant servedUntil() {
+        Period period = latest;
+        for (int i = earlier.size() - 1; period != null && period.kind != Kind.SERVING; i--) {
+            period = i < 0 ? null : earlier.get(i);
+        }
+        return period == null ? null : period.until;
+    }
+
     public Totals totals() {
         return totalsUntil(Instant.MAX);
     }
