@@ -92,6 +92,12 @@ final class RaftWorld implements AutoCloseable {
         Waiting.await(consumers.remove(name).unregister());
     }
 
+    /** The member gets its requests, and replies to none. */
+    void hang(String name) throws TimeoutException {
+        stop(name);
+        consumers.put(name, vertx.eventBus().consumer("raft." + name, request -> {}));
+    }
+
     void watch(String... members) throws Exception {
         deploy(new AgentOptions().setListen("127.0.0.1:0").addCluster(cluster("orders", members)));
     }

@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.state.Service.Reason;
 import io.quorumwatch.state.ServiceEvidence.Proof;
+import io.quorumwatch.state.StuckLeader.Stall;
 import io.quorumwatch.state.TimelineRecorder.Evidence;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,16 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param readAt the time of the latest reading; null at first and after a jump of the clock
  * @param resumedAt the first reading after the agent started or was paused; null once there has been proof since
  * @param provisional whether it fails only because a majority was found stopped, and the election allowance has not passed yet
+ * @param stall null unless the leader is stuck, or was when the agent could last tell
  */
 record ServiceHistory(
         Service service,
         @Nullable Instant readAt,
         @Nullable Instant resumedAt,
         boolean provisional,
+        @Nullable Stall stall,
         TimelineRecorder recorder) {
 
     static final ServiceHistory NONE =
-            new ServiceHistory(Service.NOT_SCRAPED, null, null, false, TimelineRecorder.NONE);
+            new ServiceHistory(Service.NOT_SCRAPED, null, null, false, null, TimelineRecorder.NONE);
 
     /** Returns the history after the latest reading, which the cluster state already contains. */
     ServiceHistory with(ClusterState cluster, Instant now) {
@@ -39,17 +42,21 @@ record ServiceHistory(
         boolean outdated = readAt != null
                 && now.isAfter(readAt.plus(cluster.serviceValidity()).plus(Service.MAX_PAUSE));
         Service kept = service.serves() ? new Service(Reason.UNCONFIRMED, now) : service;
-        return new ServiceHistory(outdated ? Service.NOT_SCRAPED : kept, readAt, now, false, recorder.withGap(now));
+        return new ServiceHistory(
+                outdated ? Service.NOT_SCRAPED : kept, readAt, now, false, stall, recorder.withGap(now));
     }
 
     private ServiceHistory read(ClusterState cluster, Instant now) {
         ServiceEvidence evidence = new ServiceEvidence(cluster, now);
-        Proof proof = evidence.proof();
+        Stall stalled = Stall.next(stall, cluster, now);
+        Proof found = evidence.proof();
+        boolean doubted = stalled != null && found != Proof.NONE;
+        Proof proof = doubted ? Proof.NONE : found;
         if (proof == Proof.PROVEN
                 || (cluster.findings().roundProvesService(cluster, now) && showsTooLittle(cluster, evidence))) {
             Service proven = service.serves() ? service : new Service(null, now);
             return new ServiceHistory(
-                    proven, now, null, false, recorder.with(cluster, Evidence.SERVES, service.reason(), now));
+                    proven, now, null, false, stalled, recorder.with(cluster, Evidence.SERVES, service.reason(), now));
         }
         SlowScrapes slow = new SlowScrapes(cluster, evidence.members(), now);
         boolean tolerated = service.ready() || provisional;
@@ -68,13 +75,16 @@ record ServiceHistory(
                     now,
                     resumedAt,
                     provisional && allowed,
+                    stalled,
                     recorder.with(cluster, Evidence.UNDECIDED, kept.reason(), now));
         }
         boolean withinAllowance = allowed && (evidence.anyMemberServes() || slow.mayShowService());
         boolean early = withinAllowance && (provisional || slow.leaveMajorityStopped(since));
-        Service next = new Service(withinAllowance && !early ? Reason.UNCONFIRMED : evidence.reason(), since);
+        Reason reason = doubted ? Reason.CANNOT_SEE : evidence.reason();
+        Service next = new Service(withinAllowance && !early ? Reason.UNCONFIRMED : reason, since);
         Evidence shown = withoutAllowance(cluster, next, evidence, proof);
-        return new ServiceHistory(next, now, resumedAt, early, recorder.with(cluster, shown, next.reason(), now));
+        return new ServiceHistory(
+                next, now, resumedAt, early, stalled, recorder.with(cluster, shown, next.reason(), now));
     }
 
     /**
@@ -136,6 +146,7 @@ record ServiceHistory(
                 null,
                 null,
                 false,
+                null,
                 TimelineRecorder.continuing(recorder.timeline().afterClockJump()));
     }
 }

@@ -14,6 +14,35 @@ public final class StuckLeader {
     /** The capability of a system whose clients get their replies from the leader's state machine. */
     private static final String LEADER_REPLIES = "leader-replies";
 
+    /**
+     * A leader that was found stuck, and has not been seen to recover or lose its role. Its followers advanced all along, so their progress
+     * proves nothing while it does not reply, or has only just replied again.
+     *
+     * @param index the last entry that it had applied
+     */
+    record Stall(String leader, double index) {
+
+        /** Returns the stall after the latest reading, or null if there is none. */
+        static @Nullable Stall next(@Nullable Stall before, ClusterState cluster, Instant now) {
+            ObservedMember stuck = of(cluster, now);
+            if (stuck != null) {
+                return new Stall(stuck.name(), new Symptoms(cluster, stuck, now).index());
+            }
+            return before != null && before.mayContinue(cluster, now) ? before : null;
+        }
+
+        private boolean mayContinue(ClusterState cluster, Instant now) {
+            ObservedMember member = cluster.member(leader);
+            if (member == null
+                    || !cluster.claimants().contains(member)
+                    || cluster.claimants().stream().anyMatch(other -> !other.equals(member) && other.up())) {
+                return false;
+            }
+            return !member.up()
+                    || (new Symptoms(cluster, member, now).index() == index && hasCommittedBeyond(cluster, index));
+        }
+    }
+
     private StuckLeader() {}
 
     /** Returns the sole leader if it is stuck, and otherwise null. */
@@ -34,14 +63,16 @@ public final class StuckLeader {
         if (SelfReport.hasOverdueProposal(cluster.plan(), leader)) {
             return history.isAttached();
         }
-        // In some libraries the leader's own commit index stops with its state machine, so that of any member counts.
         return repliesToClients(cluster)
                 && last != null
                 && history.isAttached()
                 && history.progress().isStalled(last.answeredAt(), ServingHistory.deadline(cluster.plan()))
-                && cluster.members().stream()
-                        .anyMatch(member -> member.signals().get(Signal.COMMIT_INDEX)
-                                > history.progress().index());
+                && hasCommittedBeyond(cluster, history.progress().index());
+    }
+
+    /** In some libraries the leader's own commit index stops with its state machine, so that of any member counts. */
+    private static boolean hasCommittedBeyond(ClusterState cluster, double index) {
+        return cluster.members().stream().anyMatch(member -> member.signals().get(Signal.COMMIT_INDEX) > index);
     }
 
     private static boolean repliesToClients(ClusterState cluster) {

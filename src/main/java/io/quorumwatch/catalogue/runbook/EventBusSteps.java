@@ -15,8 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class EventBusSteps {
 
     private static final String ADAPTER = "Check that {member} is running, and that its adapter replies at {url}.";
-    private static final String ADAPTERS =
-            "Check that the silent members are running, and that their adapters reply on the event bus.";
+    private static final String ADAPTERS = "Check that the silent members are running, and that their adapters reply.";
     private static final String REPLY = "Check what the adapter of {member} replies at {url}.";
     private static final String PEERS = "{log-tail}, and check its connections to its peers.";
     private static final String LOG = "{log-tail}.";

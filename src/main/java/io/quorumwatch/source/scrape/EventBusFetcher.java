@@ -127,7 +127,7 @@ final class EventBusFetcher {
             case RECIPIENT_FAILURE ->
                 RequestFailure.of(
                         RequestFailure.Kind.BAD_RESPONSE,
-                        "its consumer failed the request with code " + reply.failureCode());
+                        "its adapter failed the request with code " + reply.failureCode());
             case ERROR -> NO_REPLY.withDetail("the event bus could not deliver the request");
         };
     }
