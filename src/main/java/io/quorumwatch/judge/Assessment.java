@@ -115,10 +115,25 @@ record Assessment(
         lay(
                 condition,
                 subject,
-                timeline -> timeline.lacksInput(why) && blindness(condition) == null
-                        ? timeline.inputMissing(now, InputSource.of(view, subject, now))
-                        : timeline.unseen(now, why, paused),
+                timeline -> {
+                    if (timeline.lacksInput(why) && blindness(condition) == null) {
+                        return timeline.inputMissing(now, InputSource.of(view, subject, now));
+                    }
+                    return timeline.hasEverFired() && blindness(condition) == null && needsOtherMembers(why)
+                            ? timeline.end(now)
+                            : timeline.unseen(now, why, paused);
+                },
                 evidence);
+    }
+
+    /**
+     * Whether the agent sees only its own member, which serves, and the condition needs the leader or the others. It may never see them, so a
+     * condition that has fired then counts as false. Otherwise it could not end.
+     */
+    private boolean needsOtherMembers(UnknownReason why) {
+        return (why == UnknownReason.NO_SINGLE_LEADER || why == UnknownReason.MEMBER_UNSEEN)
+                && view.picture(now).ownMember() != null
+                && view.state().service(now).serves();
     }
 
     /**

@@ -72,6 +72,8 @@ final class ConditionTimeline {
     /** Whether it has fired and not been ok since. Unlike {@link #fired}, this outlasts a hand-over to another condition. */
     private boolean unresolved;
 
+    private boolean everFired;
+
     /** For how long after a recovery it fires again without a pending period. */
     private Duration relapsePeriod = Duration.ZERO;
 
@@ -106,6 +108,7 @@ final class ConditionTimeline {
         hiddenSince = Instants.earlier(seenUntil, now);
         fired = before.firing();
         unresolved = fired;
+        everFired = fired;
         state = before.state();
         severity = before.severity();
         since = trueSince;
@@ -120,6 +123,10 @@ final class ConditionTimeline {
     /** Whether it fires, or did and has not been seen to be over. */
     boolean hasFired() {
         return fired;
+    }
+
+    boolean hasEverFired() {
+        return everFired;
     }
 
     /** The subject is named in the assessment of this number, in which these holds count. */
@@ -163,6 +170,7 @@ final class ConditionTimeline {
         }
         fired = true;
         unresolved = true;
+        everFired = true;
         return become(VerdictState.FIRING, level, condition.key(), trueSince) || wasRecovering;
     }
 
@@ -186,6 +194,12 @@ final class ConditionTimeline {
         forgetCalm();
         forgetTruth();
         return become(VerdictState.OK, timing.firstSeverity(), "ok", now);
+    }
+
+    /** The condition no longer applies, so it is ok without a recovery period. Returns whether the verdict has changed. */
+    boolean end(Instant now) {
+        fired = false;
+        return seenFalse(now);
     }
 
     /** The condition is not true, nor is its subject calm. Returns whether anything that a verdict says has changed. */
