@@ -36,14 +36,15 @@ class SilentLeaderVertxTest {
         world.run(15);
     }
 
-    private Supplier<JsonObject> makeStuck(boolean overdue) throws Exception {
+    private Supplier<JsonObject> stuckLeader(boolean overdue) {
         long stuckAt = world.index();
-        Supplier<JsonObject> stuck =
-                () -> overdue ? leader().put("oldest_wait_seconds", 6) : leader().put("applied_index", stuckAt);
+        return () -> overdue ? leader().put("oldest_wait_seconds", 6) : leader().put("applied_index", stuckAt);
+    }
+
+    private void pageFor(Supplier<JsonObject> stuck) throws Exception {
         world.member("n1", stuck);
         world.run(25);
         assertThat(world.incident().severity()).isEqualTo(Severity.PAGE);
-        return stuck;
     }
 
     private void resume(Supplier<JsonObject> reply) throws Exception {
@@ -54,7 +55,8 @@ class SilentLeaderVertxTest {
     @ParameterizedTest
     @CsvSource({"false, 3", "false, 8", "false, 90", "true, 3", "true, 90"})
     void silenceDoesNotEndTheOutageOfAStuckLeader(boolean overdue, int seconds) throws Exception {
-        Supplier<JsonObject> stuck = makeStuck(overdue);
+        Supplier<JsonObject> stuck = stuckLeader(overdue);
+        pageFor(stuck);
         world.incidents.clear();
 
         world.hang("n1");
@@ -72,7 +74,7 @@ class SilentLeaderVertxTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aStuckLeaderThatReturnsRepairedServes(boolean overdue) throws Exception {
-        makeStuck(overdue);
+        pageFor(stuckLeader(overdue));
         world.hang("n1");
         world.run(10);
 
@@ -84,7 +86,7 @@ class SilentLeaderVertxTest {
 
     @Test
     void aNewLeaderServesAlthoughTheStuckOneStaysSilent() throws Exception {
-        makeStuck(false);
+        pageFor(stuckLeader(false));
         world.hang("n1");
         world.run(10);
 
@@ -97,7 +99,7 @@ class SilentLeaderVertxTest {
 
     @Test
     void aLeaderThatHasRecoveredMayFallSilent() throws Exception {
-        makeStuck(false);
+        pageFor(stuckLeader(false));
         world.member("n1", this::leader);
         world.run(10);
 
