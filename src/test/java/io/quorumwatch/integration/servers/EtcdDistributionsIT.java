@@ -41,6 +41,24 @@ class EtcdDistributionsIT {
         }
     }
 
+    /** The rest of that recipe needs systemd. */
+    @Test
+    void theRecipeForARootOnlyKeyLoadsEveryFileOfItsConfiguration() throws IOException {
+        String manual = Files.readString(Path.of("src/docs/start/installation.md"));
+        String recipe = manual.substring(manual.indexOf("pki=/etc/kubernetes/pki/etcd"));
+        try (ControlPlane plane = ControlPlane.start(Layout.KUBEADM, 3)) {
+            copyCertificates(plane, "ca.crt", "healthcheck-client");
+
+            String config = clusters(run(plane, recipe.substring(recipe.indexOf("init "), recipe.indexOf(" |"))));
+
+            assertThat(config).contains("https://" + plane.host(3) + ":2379/metrics");
+            assertThat(config.lines().filter(line -> line.contains("-file: ")))
+                    .hasSize(3)
+                    .map(line -> line.substring(line.lastIndexOf('/') + 1))
+                    .allMatch(name -> recipe.contains("LoadCredential=" + name + ":$pki/" + name + "\n"));
+        }
+    }
+
     @Test
     void k3sAndRke2() throws IOException {
         try (ControlPlane plane = ControlPlane.start(Layout.K3S, 3)) {
@@ -194,15 +212,21 @@ class EtcdDistributionsIT {
     }
 
     private Ended initAsInManual(ControlPlane plane) throws IOException {
-        Path source = plane.certificates("etcd");
-        Files.copy(source.resolve("ca.crt"), directory.resolve("server-ca.crt"));
-        Files.copy(source.resolve("client.crt"), directory.resolve("client.crt"));
-        Files.copy(source.resolve("client.key"), directory.resolve("client.key"));
+        copyCertificates(plane, "server-ca.crt", "client");
         String script = ManualPage.of(PAGE).block("pki=" + K3S_FILES);
-        String[] words =
-                script.substring(script.indexOf("init"), script.indexOf(" >")).split("[\\s\\\\]+", -1);
+        return run(plane, script.substring(script.indexOf("init"), script.indexOf(" >")));
+    }
+
+    private void copyCertificates(ControlPlane plane, String authority, String client) throws IOException {
+        Path source = plane.certificates("etcd");
+        Files.copy(source.resolve("ca.crt"), directory.resolve(authority));
+        Files.copy(source.resolve("client.crt"), directory.resolve(client + ".crt"));
+        Files.copy(source.resolve("client.key"), directory.resolve(client + ".key"));
+    }
+
+    private Ended run(ControlPlane plane, String command) {
         return CliHarness.ofProgram()
-                .run(Stream.of(words)
+                .run(Stream.of(command.split("[\\s\\\\]+", -1))
                         .map(word -> word.replace("10.0.0.", plane.network()).replace("$pki", directory.toString()))
                         .toArray(String[]::new));
     }
