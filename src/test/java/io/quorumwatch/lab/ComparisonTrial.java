@@ -36,7 +36,13 @@ record ComparisonTrial(Plan plan, Cluster cluster, Client client, LiveAgent.Watc
     static List<Plan> plans(SystemUnderTest system, List<String> kinds, long seed) {
         List<Fault> known = Stream.concat(system.faults().stream(), EtcdComparison.jobs().stream())
                 .toList();
-        return Plan.draw(known, kinds, kinds.isEmpty() ? known.size() : kinds.size(), seed);
+        // The first draw rejects an unknown kind. Selecting from the whole run lets a trial be repeated as it was.
+        List<List<Fault>> chosen = Plan.draw(known, kinds, known.size(), seed).stream()
+                .map(Plan::faults)
+                .toList();
+        return Plan.draw(known, List.of(), known.size(), seed).stream()
+                .filter(plan -> chosen.contains(plan.faults()))
+                .toList();
     }
 
     /** Leaves the recording, the result and the members' logs in the directory. */
