@@ -32,7 +32,7 @@ record ComparisonTrial(Plan plan, Cluster cluster, Client client, LiveAgent.Watc
     private static final Duration AFTER_JOB = Duration.ofSeconds(20);
     private static final Duration RECOVERY = Duration.ofSeconds(15);
 
-    /** Each of the kinds once, or every fault and job if there are none. */
+    /** The seed's trials of these kinds, or of every fault and job if there are none. */
     static List<Plan> plans(SystemUnderTest system, List<String> kinds, long seed) {
         List<Fault> known = Stream.concat(system.faults().stream(), EtcdComparison.jobs().stream())
                 .toList();
