@@ -11,6 +11,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
@@ -270,6 +271,17 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.vertx..impl..", "io.vertx..internal..")
                 .because("they may change in any Vert.x release")
+                .check(CLASSES);
+    }
+
+    @Test
+    void noClassNeedsAJacksonAfterTheOldestSupported() {
+        noClasses()
+                .should()
+                .accessTargetWhere(JavaAccess.Predicates.target(nameMatching(
+                                "valueStream|propertyStream|forEachEntry|asOptional|removeIf|removeNulls|optional"))
+                        .and(JavaAccess.Predicates.target(owner(resideInAPackage("com.fasterxml.jackson..")))))
+                .because("Jackson 2.18, which a host may choose, lacks them; use JsonStreams")
                 .check(CLASSES);
     }
 

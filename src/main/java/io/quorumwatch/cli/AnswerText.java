@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.console.Colour;
 import io.quorumwatch.cli.console.TerminalText;
+import io.quorumwatch.internal.JsonStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ final class AnswerText {
                     : "the agent that watches it is of an older release";
             return List.of("  No answers: " + cluster.path("error").asText(reason) + ".");
         }
-        int width = answers.valueStream()
+        int width = JsonStreams.values(answers)
                 .mapToInt(answer -> answer.path("question").asText().length())
                 .max()
                 .orElse(0);
@@ -38,8 +39,7 @@ final class AnswerText {
             String question = answer.path("question").asText();
             String state = answer.path("state").asText();
             List<String> texts = Stream.concat(
-                            Stream.of(answer.path("figure")),
-                            answer.path("reasons").valueStream())
+                            Stream.of(answer.path("figure")), JsonStreams.values(answer.path("reasons")))
                     .map(JsonNode::asText)
                     .filter(text -> !text.isEmpty())
                     .toList();

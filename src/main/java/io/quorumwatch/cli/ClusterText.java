@@ -3,6 +3,7 @@ package io.quorumwatch.cli;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.cli.console.Colour;
 import io.quorumwatch.cli.console.Counted;
+import io.quorumwatch.internal.JsonStreams;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,8 +56,7 @@ record ClusterText(PrintWriter out, Colour colour) {
                 + cluster.path("name").asText() + "  " + String.join(", ", facts));
         cluster.path("serving").properties().forEach(member -> {
             String state = member.getValue().path("state").asText();
-            if (cluster.path("removed")
-                    .valueStream()
+            if (JsonStreams.values(cluster.path("removed"))
                     .anyMatch(name -> name.asText().equals(member.getKey()))) {
                 out.println("    " + member.getKey() + " was removed from the cluster");
             } else if (!state.equals("serving")) {

@@ -2,6 +2,7 @@ package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.cli.console.Counted;
+import io.quorumwatch.internal.JsonStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -42,7 +43,10 @@ final class FleetText {
     private static void add(List<String> lines, String label, JsonNode items, Function<JsonNode, String> name) {
         if (!items.isEmpty()) {
             String more = items.size() > MAX_NAMES ? " and " + (items.size() - MAX_NAMES) + " more" : "";
-            lines.add(items.valueStream().limit(MAX_NAMES).map(name).collect(Collectors.joining(", ", label, more)));
+            lines.add(JsonStreams.values(items)
+                    .limit(MAX_NAMES)
+                    .map(name)
+                    .collect(Collectors.joining(", ", label, more)));
         }
     }
 }

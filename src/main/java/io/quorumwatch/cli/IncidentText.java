@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.cli.console.Colour;
+import io.quorumwatch.internal.JsonStreams;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,8 +82,7 @@ record IncidentText(PrintWriter out, Colour colour) {
     }
 
     private void causes(JsonNode incident, boolean withGuesses) {
-        List<JsonNode> shown = incident.path("causes")
-                .valueStream()
+        List<JsonNode> shown = JsonStreams.values(incident.path("causes"))
                 .filter(cause -> withGuesses || !isGuess(cause, incident))
                 .toList();
         if (!shown.isEmpty()) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.internal.JsonStreams;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,8 +14,8 @@ final class MaintenanceText {
     /** One line for each window and storage problem. */
     static List<String> lines(JsonNode response) {
         return Stream.concat(
-                        response.path("windows").valueStream().map(MaintenanceText::line),
-                        response.path("problems").valueStream().map(problem -> "Warning: " + problem.asText()))
+                        JsonStreams.values(response.path("windows")).map(MaintenanceText::line),
+                        JsonStreams.values(response.path("problems")).map(problem -> "Warning: " + problem.asText()))
                 .toList();
     }
 
@@ -32,6 +33,6 @@ final class MaintenanceText {
         JsonNode names = window.path(field);
         return names.isEmpty()
                 ? "all " + field
-                : names.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+                : JsonStreams.values(names).map(JsonNode::asText).collect(Collectors.joining(", "));
     }
 }

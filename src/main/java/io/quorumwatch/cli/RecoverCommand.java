@@ -7,6 +7,7 @@ import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.internal.JsonStreams;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,7 @@ final class RecoverCommand implements Callable<Integer> {
     /** The lines that end the explanation of an open incident in which a cluster has lost its quorum or its primary; otherwise none. */
     static List<String> suggestion(AgentAddress agent, JsonNode incident) {
         boolean applies = incident.path("resolved_at").isNull()
-                && incident.path("findings").valueStream().anyMatch(RecoverCommand::isLostQuorum);
+                && JsonStreams.values(incident.path("findings")).anyMatch(RecoverCommand::isLostQuorum);
         if (!applies) {
             return List.of();
         }

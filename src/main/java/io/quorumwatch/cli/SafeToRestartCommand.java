@@ -11,6 +11,7 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.config.DurationText;
+import io.quorumwatch.internal.JsonStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
@@ -198,10 +199,7 @@ final class SafeToRestartCommand implements Callable<Integer> {
         if (memberResolved) {
             return;
         }
-        List<String> names = agent.get(clusterPath())
-                .body()
-                .path("members")
-                .valueStream()
+        List<String> names = JsonStreams.values(agent.get(clusterPath()).body().path("members"))
                 .map(each -> each.path("name").asText())
                 .toList();
         List<String> ofNode = names.stream()

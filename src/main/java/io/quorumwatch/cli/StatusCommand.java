@@ -21,6 +21,7 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.log.LogFormat;
 import io.quorumwatch.log.Logging;
 import io.quorumwatch.state.Service;
@@ -231,7 +232,7 @@ final class StatusCommand implements Callable<Integer> {
     private JsonNode select(JsonNode list, String nameField) {
         return JsonNodeFactory.instance
                 .arrayNode()
-                .addAll(list.valueStream()
+                .addAll(JsonStreams.values(list)
                         .filter(each -> isSelected(each.path(nameField).asText()))
                         .toList());
     }

@@ -6,6 +6,7 @@ import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.SecretText;
 import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.internal.JsonStreams;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.ClientSSLOptions;
@@ -70,8 +71,7 @@ final class Kubeconfig {
     }
 
     private static JsonNode named(JsonNode root, String kind, String name) throws IOException {
-        return root.path(kind + "s")
-                .valueStream()
+        return JsonStreams.values(root.path(kind + "s"))
                 .filter(each -> each.path("name").asText().equals(name))
                 .map(each -> each.path(kind))
                 .findFirst()

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.netty.util.NetUtil;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.config.Pod.State;
+import io.quorumwatch.internal.JsonStreams;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.List;
@@ -36,8 +37,7 @@ public record PodObject(JsonNode json, String port) {
 
     /** The reference to its controller; a missing node if it has none. */
     public JsonNode owner() {
-        return first(json.at("/metadata/ownerReferences")
-                .valueStream()
+        return first(JsonStreams.values(json.at("/metadata/ownerReferences"))
                 .filter(each -> each.path("controller").asBoolean()));
     }
 
@@ -58,8 +58,7 @@ public record PodObject(JsonNode json, String port) {
 
     /** The finalizers that keep it from being removed. */
     public List<String> finalizers() {
-        return json.at("/metadata/finalizers")
-                .valueStream()
+        return JsonStreams.values(json.at("/metadata/finalizers"))
                 .map(JsonNode::asText)
                 .toList();
     }
@@ -107,15 +106,14 @@ public record PodObject(JsonNode json, String port) {
     public String portNumber() {
         return port.matches("\\d+")
                 ? port
-                : first(json.at("/spec/containers").valueStream().flatMap(this::scrapedPorts))
+                : first(JsonStreams.values(json.at("/spec/containers")).flatMap(this::scrapedPorts))
                         .path("containerPort")
                         .asText();
     }
 
     /** Whether the kubelet has restarted one of its containers. */
     public boolean hasRestarted() {
-        return json.at("/status/containerStatuses")
-                .valueStream()
+        return JsonStreams.values(json.at("/status/containerStatuses"))
                 .anyMatch(each -> each.path("restartCount").asInt() > 0);
     }
 
@@ -125,24 +123,21 @@ public record PodObject(JsonNode json, String port) {
 
     public Pod status() {
         JsonNode status = json.path("status");
-        String name = json.at("/spec/containers")
-                .valueStream()
+        String name = JsonStreams.values(json.at("/spec/containers"))
                 .filter(each -> scrapedPorts(each).findAny().isPresent())
                 .findFirst()
                 .orElse(json.at("/spec/containers/0"))
                 .path("name")
                 .asText();
-        JsonNode container = first(status.path("containerStatuses")
-                .valueStream()
+        JsonNode container = first(JsonStreams.values(status.path("containerStatuses"))
                 .filter(each -> each.path("name").asText().equals(name)));
         JsonNode now = container.path("state");
         JsonNode exit = now.has("terminated") ? now.path("terminated") : container.at("/lastState/terminated");
         // The reason of a waiting container hides that of an init container or the scheduler.
         JsonNode obstacle = first(Stream.of(
-                        status.path("conditions")
-                                .valueStream()
+                        JsonStreams.values(status.path("conditions"))
                                 .filter(each -> each.path("reason").asText().equals("Unschedulable")),
-                        status.path("initContainerStatuses").valueStream().map(each -> each.at("/state/waiting")),
+                        JsonStreams.values(status.path("initContainerStatuses")).map(each -> each.at("/state/waiting")),
                         Stream.of(now.path("waiting")))
                 .flatMap(each -> each)
                 .filter(each -> !BEING_CREATED.contains(each.path("reason").asText())));
@@ -193,8 +188,7 @@ public record PodObject(JsonNode json, String port) {
         if (condition("DisruptionTarget").path("reason").asText().equals("DeletionByPodGC")) {
             return new Pod.LostNode(node, true);
         }
-        boolean gatesPass = json.at("/spec/readinessGates")
-                .valueStream()
+        boolean gatesPass = JsonStreams.values(json.at("/spec/readinessGates"))
                 .allMatch(gate -> isTrue(gate.path("conditionType").asText()));
         boolean withdrawn =
                 condition("Ready").path("status").asText().equals("False") && isTrue("ContainersReady") && gatesPass;
@@ -206,15 +200,12 @@ public record PodObject(JsonNode json, String port) {
     }
 
     private JsonNode condition(String type) {
-        return first(json.at("/status/conditions")
-                .valueStream()
+        return first(JsonStreams.values(json.at("/status/conditions"))
                 .filter(each -> each.path("type").asText().equals(type)));
     }
 
     private Stream<JsonNode> scrapedPorts(JsonNode container) {
-        return container
-                .path("ports")
-                .valueStream()
+        return JsonStreams.values(container.path("ports"))
                 .filter(each -> port.equals(each.path("name").asText())
                         || port.equals(each.path("containerPort").asText()));
     }

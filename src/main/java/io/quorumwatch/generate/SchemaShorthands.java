@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.internal.JsonStreams;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,7 +25,7 @@ final class SchemaShorthands {
         }
         Stream.of("items", "additionalProperties", "then").map(schema::path).forEach(SchemaShorthands::expand);
         Stream.of("keys", "properties", "anyOf", "allOf")
-                .flatMap(keyword -> schema.path(keyword).valueStream())
+                .flatMap(keyword -> JsonStreams.values(schema.path(keyword)))
                 .forEach(SchemaShorthands::expand);
 
         if (schema.has("is")) {
@@ -59,7 +60,7 @@ final class SchemaShorthands {
             ObjectNode value = (ObjectNode) key.getValue();
             List<String> spellings = Stream.concat(
                             Stream.of(key.getKey()),
-                            value.path("aliases").valueStream().map(JsonNode::asText))
+                            JsonStreams.values(value.path("aliases")).map(JsonNode::asText))
                     .flatMap(name -> Stream.of(name, name.replace('-', '_')))
                     .filter(name -> !name.equals(key.getKey()))
                     .distinct()

@@ -3,6 +3,7 @@ package io.quorumwatch.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.client.KubernetesObjects;
 import io.quorumwatch.client.PodObject;
+import io.quorumwatch.internal.JsonStreams;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.Optional;
@@ -19,8 +20,7 @@ final class Budgets {
             return Future.succeededFuture(Optional.empty());
         }
         return api.find("/apis/policy/v1/namespaces/" + removal.namespace() + "/poddisruptionbudgets")
-                .map(list -> list.path("items")
-                        .valueStream()
+                .map(list -> JsonStreams.values(list.path("items"))
                         .filter(budget ->
                                 budget.at("/status/disruptionsAllowed").asInt() == 0
                                         && selects(budget.at("/spec/selector"), pod))
@@ -33,17 +33,15 @@ final class Budgets {
     static boolean selects(JsonNode selector, PodObject pod) {
         JsonNode labels = pod.json().at("/metadata/labels");
         return selector.isObject()
-                && selector.path("matchLabels")
-                        .propertyStream()
+                && JsonStreams.properties(selector.path("matchLabels"))
                         .allMatch(label -> label.getValue().equals(labels.path(label.getKey())))
-                && selector.path("matchExpressions")
-                        .valueStream()
+                && JsonStreams.values(selector.path("matchExpressions"))
                         .allMatch(each ->
                                 matches(each, labels.path(each.path("key").asText())));
     }
 
     private static boolean matches(JsonNode expression, JsonNode value) {
-        boolean listed = expression.path("values").valueStream().anyMatch(value::equals);
+        boolean listed = JsonStreams.values(expression.path("values")).anyMatch(value::equals);
         return switch (expression.path("operator").asText()) {
             case "In" -> listed;
             case "NotIn" -> !listed;

@@ -3,6 +3,7 @@ package io.quorumwatch.kubernetes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorumwatch.client.PodObject;
+import io.quorumwatch.internal.JsonStreams;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -41,13 +42,11 @@ record PodState(Phase phase, long unreadySeconds) {
         } else if (deadline != null || approved) {
             phase = Phase.TERMINATING;
         } else {
-            boolean runs = status.path("containerStatuses")
-                    .valueStream()
+            boolean runs = JsonStreams.values(status.path("containerStatuses"))
                     .anyMatch(each -> each.path("state").has("running"));
             phase = runs ? Phase.RUNNING : Phase.NOT_RUNNING;
         }
-        JsonNode ready = status.path("conditions")
-                .valueStream()
+        JsonNode ready = JsonStreams.values(status.path("conditions"))
                 .filter(each -> each.path("type").asText().equals("Ready"))
                 .findFirst()
                 .orElse(MissingNode.getInstance());

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorumwatch.client.KubernetesObjects;
 import io.quorumwatch.client.PodObject;
+import io.quorumwatch.internal.JsonStreams;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.HashMap;
@@ -54,8 +55,7 @@ record Workload(Intent intent, NodeState node, JsonNode statefulSet) {
         LOST;
 
         static NodeState of(JsonNode node) {
-            List<String> taints = node.at("/spec/taints")
-                    .valueStream()
+            List<String> taints = JsonStreams.values(node.at("/spec/taints"))
                     .map(taint -> taint.path("key").asText())
                     .toList();
             if (node.isMissingNode() || taints.contains("node.kubernetes.io/out-of-service")) {
@@ -182,9 +182,7 @@ record Workload(Intent intent, NodeState node, JsonNode statefulSet) {
         }
         boolean orphaned = pod.statefulSet() == null;
         if (statefulSet.isMissingNode() || isBeingDeleted(statefulSet)) {
-            boolean orphans = statefulSet
-                    .at("/metadata/finalizers")
-                    .valueStream()
+            boolean orphans = JsonStreams.values(statefulSet.at("/metadata/finalizers"))
                     .anyMatch(each -> each.asText().equals("orphan"));
             return orphaned || orphans ? Intent.ORPHAN : Intent.END;
         }

@@ -12,6 +12,7 @@ import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.bus.Word;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.internal.JsonStreams;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
@@ -53,8 +54,7 @@ final class CauseJson {
         if (!json.isObject()) {
             return null;
         }
-        List<Thrown> exceptions = json.path("exceptions")
-                .valueStream()
+        List<Thrown> exceptions = JsonStreams.values(json.path("exceptions"))
                 .map(each -> new Thrown(
                         each.path("type").asText(), each.path("message").asText()))
                 .toList();

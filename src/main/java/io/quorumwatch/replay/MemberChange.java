@@ -8,6 +8,7 @@ import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.source.discovery.RosterInputs;
 import java.io.IOException;
 import java.net.URI;
@@ -81,13 +82,13 @@ record MemberChange(
                 readMembers(json.required("discovered")),
                 allow.isArray()
                         ? new AllowedHosts(
-                                allow.valueStream().map(JsonNode::asText).toList())
+                                JsonStreams.values(allow).map(JsonNode::asText).toList())
                         : null,
                 json.path("tls").asBoolean());
     }
 
     private static List<MemberConfig> readMembers(JsonNode json) {
-        return json.valueStream().map(MemberChange::member).toList();
+        return JsonStreams.values(json).map(MemberChange::member).toList();
     }
 
     private static List<Map<String, Object>> entries(List<MemberConfig> members) {

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
@@ -157,8 +158,7 @@ final class ProbeJson {
     }
 
     private static List<PeerCertificate> readPeerCertificates(JsonNode probe) {
-        return probe.path("peer_certificates")
-                .valueStream()
+        return JsonStreams.values(probe.path("peer_certificates"))
                 .map(each -> new PeerCertificate(
                         each.path("url").asText(),
                         time(each.path("expiry")),

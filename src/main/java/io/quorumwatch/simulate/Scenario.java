@@ -1,6 +1,7 @@
 package io.quorumwatch.simulate;
 
 import io.quorumwatch.catalogue.Texts;
+import io.quorumwatch.internal.JsonStreams;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -45,9 +46,7 @@ public record Scenario(String name, String description, Duration length, List<St
                     entry.getKey(),
                     entry.getValue().path("description").asText(),
                     Duration.ofSeconds(entry.getValue().path("seconds").asLong()),
-                    entry.getValue()
-                            .path("steps")
-                            .valueStream()
+                    JsonStreams.values(entry.getValue().path("steps"))
                             .map(step -> step(step.asText()))
                             .toList()))
             .toList();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.source.scrape.JsonResponse;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -108,7 +109,7 @@ final class QueryRuntime implements JmespathRuntime<JsonNode> {
                     case NUMBER -> compare(a, b) == 0;
                     case ARRAY -> IntStream.range(0, a.size()).allMatch(i -> equal(a.get(i), b.get(i)));
                     case OBJECT ->
-                        a.propertyStream()
+                        JsonStreams.properties(a)
                                 .allMatch(field ->
                                         b.has(field.getKey()) && equal(field.getValue(), b.get(field.getKey())));
                     default -> a.equals(b);
@@ -156,7 +157,7 @@ final class QueryRuntime implements JmespathRuntime<JsonNode> {
     public Iterable<JsonNode> asIterable(JsonNode node) {
         spend(node.size());
         return node.isObject()
-                ? node.propertyStream()
+                ? JsonStreams.properties(node)
                         .map(field -> createString(field.getKey()))
                         .toList()
                 : require(RuntimeType.ARRAY, node);

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import io.quorumwatch.bus.MemberStatus.Peer;
+import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.source.check.TokenLogin;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbePlan.GrpcLayout;
@@ -71,9 +72,7 @@ final class EtcdApi implements ProbePlan.MemberList {
 
     /** Whether any member in the list has more than one peer URL. */
     static boolean listsSeveralPeerUrls(ProbeResult result) {
-        return parse(result.responses().get(MEMBERS.name()))
-                .path("members")
-                .valueStream()
+        return JsonStreams.values(parse(result.responses().get(MEMBERS.name())).path("members"))
                 .anyMatch(member -> member.path("peerURLs").size() > 1);
     }
 
@@ -113,8 +112,7 @@ final class EtcdApi implements ProbePlan.MemberList {
             if (id != null) {
                 urls.put(
                         id,
-                        member.path("clientURLs")
-                                .valueStream()
+                        JsonStreams.values(member.path("clientURLs"))
                                 .map(JsonNode::asText)
                                 .toList());
             }
