@@ -13,7 +13,7 @@ import io.quorumwatch.custom.WatcherRegistry;
 import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.health.HealthSnapshot;
-import io.quorumwatch.internal.HostExceptions;
+import io.quorumwatch.internal.HostFutures;
 import io.quorumwatch.internal.VertxSupport;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.raft.RaftReplyHandler;
@@ -119,7 +119,7 @@ public final class Agent extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        return shutDown();
+        return isDeployed() ? deployed().stop() : Future.succeededFuture();
     }
 
     /**
@@ -263,7 +263,7 @@ public final class Agent extends VerticleBase {
 
     /** A call that is refused at once needs no context, and Vert.x may have closed by then. */
     private Future<Void> forHost(Future<Void> result) {
-        return result.failed() ? result : HostExceptions.onCallerContext(vertx, result);
+        return result.failed() ? result : HostFutures.onCallerContext(vertx, result);
     }
 
     private AgentRuntime deployed() {

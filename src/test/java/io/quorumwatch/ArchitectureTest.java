@@ -191,6 +191,7 @@ class ArchitectureTest {
                 "AllowedHosts",
                 "Cadence",
                 "Deadline",
+                "Deadlines",
                 "Declarations",
                 "ErrorTrace",
                 "EventBusAddress",

@@ -10,6 +10,8 @@ import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.subscriber.ClusterSubscription;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.HttpProbe;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -21,6 +23,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An exception in a callback of the host reaches the exception handler of Vert.x. */
 @Timeout(Waiting.SECONDS)
@@ -98,5 +102,43 @@ class HostCallbacksVertxTest {
         });
 
         await(() -> assertThat(reported).containsOnly("addition", "reload"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"shutDown", "reload", "addCluster", "addRaftGroup", "removeCluster"})
+    void aFutureSurvivesTheCloseOfVertxAndStillReportsItsListeners(String method) throws Exception {
+        Vertx own = Vertx.vertx().exceptionHandler(error -> reported.add(error.getMessage()));
+        Agent agent = new Agent(new AgentOptions());
+        own.deployVerticle(agent).await();
+        Future<Void> call = switch (method) {
+            case "shutDown" -> agent.shutDown();
+            case "reload" -> agent.reload(new AgentOptions().load());
+            case "addCluster" -> agent.addCluster("a", "raft", "eventbus:a");
+            case "addRaftGroup" ->
+                agent.addRaftGroup("a", "n1", RaftReplyHandler.createAsync(() -> Future.failedFuture("none")));
+            default -> agent.removeCluster("a");
+        };
+
+        Future<Void> closed = call.compose(done -> own.close());
+        Waiting.await(closed);
+        Waiting.await(call);
+        var unused = closed.onSuccess(done -> {
+            throw new IllegalStateException("late");
+        });
+
+        await(() -> assertThat(reported).contains("late"));
+    }
+
+    @Test
+    void aVerticleCanShutDownTheAgentAndCloseVertx() throws Exception {
+        Vertx own = Vertx.vertx();
+        Agent agent = new Agent(new AgentOptions());
+        own.deployVerticle(agent).await();
+        Promise<Void> closed = Promise.promise();
+
+        own.runOnContext(now -> agent.shutDown().compose(done -> own.close()).onComplete(closed));
+
+        Waiting.await(closed.future());
+        assertThat(agent.health().status().healthy()).isFalse();
     }
 }

@@ -5,6 +5,7 @@ import io.quorumwatch.fleet.transport.Membership;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Deadlines;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
@@ -225,14 +226,19 @@ public final class FleetCoordinator extends VerticleBase {
         }
         snapshot = snapshot(membership, nanos);
         scheduler.apply(clusters);
-        if (leavingSinceNanos != null
-                && (join.joining()
-                        || nanos - leavingSinceNanos >= HANDOVER_TIMEOUT.toNanos()
-                        || clusters.values().stream().noneMatch(SharedCluster::awaitsHandover))) {
-            handedOver.tryComplete();
+        if (leavingSinceNanos != null) {
+            completeHandover(nanos - leavingSinceNanos);
         }
         replicator.publish(own);
         checkpoints.copy(clusters);
+    }
+
+    private void completeHandover(long elapsedNanos) {
+        if (join.joining() || clusters.values().stream().noneMatch(SharedCluster::awaitsHandover)) {
+            handedOver.tryComplete();
+        } else if (elapsedNanos >= HANDOVER_TIMEOUT.toNanos() && handedOver.tryComplete()) {
+            Deadlines.logExpiry(HANDOVER_TIMEOUT, "hand over the clusters");
+        }
     }
 
     /** Peers that are joining too share no incidents yet. */

@@ -1,10 +1,7 @@
 package io.quorumwatch.internal;
 
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.Handler;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -33,12 +30,5 @@ public final class HostExceptions {
             report(context, error);
             throw error;
         }
-    }
-
-    /** Returns the result on the caller's context, because a future without a context swallows what its listeners throw. */
-    public static <T> Future<T> onCallerContext(Vertx vertx, Future<T> result) {
-        Promise<T> bound = VertxInternals.contextPromise(vertx);
-        var unused = result.onComplete(bound);
-        return bound.future();
     }
 }

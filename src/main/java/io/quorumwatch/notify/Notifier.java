@@ -13,6 +13,7 @@ import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.WaitResults;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Deadlines;
 import io.quorumwatch.time.LoopMonitor;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
@@ -25,7 +26,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -137,8 +137,8 @@ public final class Notifier extends VerticleBase {
             return Future.succeededFuture();
         }
         loop.stop();
-        return Future.join(incidents.unregister(), waits.unregister(), dispatcher.stop())
-                .timeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+        Future<?> sent = Future.join(incidents.unregister(), waits.unregister(), dispatcher.stop());
+        return Deadlines.within(STOP_TIMEOUT, "send the last notifications", sent)
                 .transform(stopped -> OnContext.run(context, this::release));
     }
 

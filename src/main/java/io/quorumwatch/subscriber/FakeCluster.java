@@ -11,7 +11,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.internal.HostExceptions;
+import io.quorumwatch.internal.HostFutures;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.subscriber.ClusterMembers.State;
 import io.vertx.core.Future;
@@ -98,7 +98,7 @@ public final class FakeCluster {
     }
 
     private Future<Void> show(ClusterReply reply) {
-        return HostExceptions.onCallerContext(vertx, OpenSubscriptions.of(vertx).fake(reply));
+        return HostFutures.onCallerContext(vertx, OpenSubscriptions.of(vertx).fake(reply));
     }
 
     private Incident openIncident(String summary) {

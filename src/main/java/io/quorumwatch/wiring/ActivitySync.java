@@ -7,6 +7,7 @@ import io.quorumwatch.incident.activity.ActivityFile;
 import io.quorumwatch.incident.activity.ActivitySnapshot;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Deadlines;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
@@ -16,7 +17,6 @@ import io.vertx.core.buffer.Buffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -110,7 +110,8 @@ final class ActivitySync extends VerticleBase {
     }
 
     private Future<Void> persistInTime() {
-        return persist().timeout(DISK_TIMEOUT_SECONDS, TimeUnit.SECONDS).otherwiseEmpty();
+        return Deadlines.within(Duration.ofSeconds(DISK_TIMEOUT_SECONDS), "persist the incident activity", persist())
+                .otherwiseEmpty();
     }
 
     private Future<Void> persist() {

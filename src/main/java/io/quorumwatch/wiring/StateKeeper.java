@@ -2,13 +2,13 @@ package io.quorumwatch.wiring;
 
 import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Deadlines;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Retries the state directory's failed saves and reports its problems. Stops after all stores, and then releases the lock. */
@@ -54,17 +54,18 @@ final class StateKeeper extends VerticleBase {
             loop.stop();
         }
         StateDirectory state = directory;
-        return state == null
-                ? Future.succeededFuture()
-                : vertx.executeBlocking(
-                                () -> {
-                                    try (state) {
-                                        state.retry();
-                                        return null;
-                                    }
-                                },
-                                false)
-                        .timeout(STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                        .otherwiseEmpty();
+        if (state == null) {
+            return Future.succeededFuture();
+        }
+        Future<Void> closed = vertx.executeBlocking(
+                () -> {
+                    try (state) {
+                        state.retry();
+                        return null;
+                    }
+                },
+                false);
+        return Deadlines.within(Duration.ofSeconds(STOP_TIMEOUT_SECONDS), "close the state directory", closed)
+                .otherwiseEmpty();
     }
 }

@@ -194,8 +194,10 @@ public final class AgentRun {
             quiet.transform(done -> undeployAll())
                     .transform(done -> vertx.close())
                     .await(STOP.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException | RuntimeException late) {
-            // The process ends anyway; there is nobody left to tell.
+        } catch (TimeoutException late) {
+            logger.atError().addKeyValue("seconds", STOP.toSeconds()).log("agent_stop_timed_out");
+        } catch (RuntimeException failure) {
+            logger.error("agent_stop_failed", failure);
         } finally {
             last.run();
             stopped.countDown();

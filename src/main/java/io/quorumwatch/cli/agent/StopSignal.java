@@ -25,8 +25,10 @@ public final class StopSignal implements AutoCloseable {
     private void holdUp() {
         heard.countDown();
         try {
-            boolean inTime = finished.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-            assert inTime;
+            if (!finished.await(PATIENCE.toMillis(), TimeUnit.MILLISECONDS)) {
+                System.err.println("quorumwatch: the stop timed out after " + PATIENCE.toSeconds()
+                        + " s, so the output may be incomplete");
+            }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.time.Deadlines;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -91,8 +91,8 @@ public final class LogFollowers extends VerticleBase {
         WorkerExecutor disk = writer;
         return disk == null
                 ? Future.succeededFuture()
-                : cursors.save(disk)
-                        .timeout(LONGEST_SAVE_SECONDS, TimeUnit.SECONDS)
+                : Deadlines.within(
+                                Duration.ofSeconds(LONGEST_SAVE_SECONDS), "persist the log cursors", cursors.save(disk))
                         .transform(closed -> disk.close());
     }
 

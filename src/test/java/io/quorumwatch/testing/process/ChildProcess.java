@@ -106,9 +106,12 @@ public final class ChildProcess implements AutoCloseable {
         }
     }
 
-    /** Waits until it ends by itself, and returns its exit code. */
+    /** Waits until it ends by itself, and returns its exit code. Fails if it is an agent whose stop timed out. */
     public int awaitEnd(Duration within) {
         awaitGone(within);
+        if (output().stream().anyMatch(line -> line.contains("agent_stop_timed_out"))) {
+            throw new AssertionError(name + " did not stop in order" + described());
+        }
         return process.exitValue();
     }
 

@@ -5,6 +5,7 @@ import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
+import io.quorumwatch.time.Deadlines;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
@@ -77,9 +78,9 @@ public final class HazelcastTransport extends FleetTransport {
             supervisor.stop();
         }
         // A join in progress cannot be cancelled; its node is closed when it completes.
-        return Future.fromCompletionStage(node.compose(FleetNode::close).toCompletionStage(), context)
-                .timeout(LEAVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-                .otherwiseEmpty();
+        Future<Void> closed =
+                Future.fromCompletionStage(node.compose(FleetNode::close).toCompletionStage(), context);
+        return Deadlines.within(LEAVE_TIMEOUT, "leave the fleet", closed).otherwiseEmpty();
     }
 
     @Override
