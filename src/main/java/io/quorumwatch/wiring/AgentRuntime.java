@@ -223,35 +223,11 @@ public final class AgentRuntime {
         BusCodec.registerAll(vertx().eventBus());
         registered.onChange(this::requestReplan);
         outputs.awaited().begin(owner);
-        started = claim.acquire(vertx())
-                .compose(claimed -> raftMembers.start(vertx().eventBus(), active.requested()))
-                .compose(done -> parts.start(atStart.http().enabled() ? face : http.hosted()))
-                .compose(done -> parts.startTogether(http.healthPort()))
-                .compose(done -> parts.start(stateKeeper))
-                .compose(done -> parts.start(http.recorder()))
-                .compose(done -> parts.start(backupTracker))
-                .compose(done -> parts.start(new SubscriberEndpoint(atStart, this::health)))
-                .compose(done -> parts.startInOrder(outputs.verticles()))
-                .compose(done -> outputs.resume(active.requested()))
-                .compose(done -> parts.start(discovery))
-                .compose(done -> discovery.watch(active.requested()))
-                .compose(active::expect)
-                .compose(done -> parts.startTogether(watchers.verticles()))
-                .compose(done -> parts.start(selfMonitor))
-                .compose(done -> stateKeeper.reportTo(outputs.selfReport()))
-                .compose(done -> parts.start(
-                        new PauseWatch(clock, doubt -> vertx().eventBus().publish(Addresses.DOUBT, doubt))))
-                .compose(done -> parts.startInOrder(sources.verticles()))
-                .compose(done -> active.begin(outputs.remembered()))
-                .compose(done -> parts.start(
-                        new WatcherScheduler(registered, outputs.clusterSnapshots(), outputs.barrier(), clock)))
-                .compose(done -> parts.startTogether(http.services()))
-                .compose(done -> fleet == null ? Future.succeededFuture() : fleet.start(owner, parts))
-                .compose(done ->
-                        parts.start(new ClusterEndpoint(this::health, this::openIncidents, http.hosted()::members)))
-                .compose(done -> parts.startTogether(http.guard()))
-                .compose(done -> ifServing(face::prepare))
-                .onSuccess(done -> parts.detachFrom(owner))
+        Future<Void> steps = Future.succeededFuture();
+        for (StartStep step : startSteps()) {
+            steps = steps.compose(done -> run(step));
+        }
+        started = steps.onSuccess(done -> parts.detachFrom(owner))
                 .onSuccess(done -> outputs.awaited().scheduleEnd(Timers.of(vertx()), clock, this::requestReplan))
                 .onSuccess(done -> logger.atInfo()
                         .addKeyValue("listen", listen())
@@ -259,6 +235,81 @@ public final class AgentRuntime {
                         .log("agent_started"))
                 .recover(this::notStarted);
         return started;
+    }
+
+    private List<StartStep> startSteps() {
+        return List.of(
+                new StartStep("event-bus", this::claimEventBus),
+                new StartStep("http", this::startHttp),
+                new StartStep("state", this::startState),
+                new StartStep("outputs", this::startOutputs),
+                new StartStep("discovery", this::startDiscovery),
+                new StartStep("watchers", this::startWatchers),
+                new StartStep("scrapes", this::startScrapes),
+                new StartStep("api", () -> parts.startTogether(http.services())),
+                new StartStep("fleet", () -> fleet == null ? Future.succeededFuture() : fleet.start(context(), parts)),
+                new StartStep("endpoints", this::openEndpoints));
+    }
+
+    private Future<Void> run(StartStep step) {
+        return Future.succeededFuture().compose(now -> step.action().get()).onFailure(failure -> {
+            if (!stopping) {
+                logger.atError()
+                        .addKeyValue("step", step.name())
+                        .addKeyValue("error", failure.toString())
+                        .log("agent_start_failed");
+            }
+        });
+    }
+
+    private Future<Void> claimEventBus() {
+        return claim.acquire(vertx()).compose(claimed -> raftMembers.start(vertx().eventBus(), active.requested()));
+    }
+
+    private Future<Void> startHttp() {
+        return parts.start(atStart.http().enabled() ? face : http.hosted())
+                .compose(done -> parts.startTogether(http.healthPort()));
+    }
+
+    private Future<Void> startState() {
+        return parts.startInOrder(List.of(stateKeeper, http.recorder(), backupTracker));
+    }
+
+    /** The outputs resume from the stored state before any new verdict can reach them. */
+    private Future<Void> startOutputs() {
+        return parts.start(new SubscriberEndpoint(atStart, this::health))
+                .compose(done -> parts.startInOrder(outputs.verticles()))
+                .compose(done -> outputs.resume(active.requested()));
+    }
+
+    private Future<Void> startDiscovery() {
+        return parts.start(discovery)
+                .compose(done -> discovery.watch(active.requested()))
+                .compose(active::expect);
+    }
+
+    /** The watchers of the clusters, and those of the agent itself. */
+    private Future<Void> startWatchers() {
+        return parts.startTogether(watchers.verticles())
+                .compose(done -> parts.start(selfMonitor))
+                .compose(done -> stateKeeper.reportTo(outputs.selfReport()))
+                .compose(done -> parts.start(
+                        new PauseWatch(clock, doubt -> vertx().eventBus().publish(Addresses.DOUBT, doubt))));
+    }
+
+    /** The host's own watchers come last, because they read what the scrapes have found. */
+    private Future<Void> startScrapes() {
+        return parts.startInOrder(sources.verticles())
+                .compose(done -> active.begin(outputs.remembered()))
+                .compose(done -> parts.start(
+                        new WatcherScheduler(registered, outputs.clusterSnapshots(), outputs.barrier(), clock)));
+    }
+
+    /** Subscribers and the guard get answers only when every part runs. */
+    private Future<Void> openEndpoints() {
+        return parts.start(new ClusterEndpoint(this::health, this::openIncidents, http.hosted()::members))
+                .compose(done -> parts.startTogether(http.guard()))
+                .compose(done -> ifServing(face::prepare));
     }
 
     /** Vert.x undeploys all children of a verticle that fails to start at once, so a stop in progress must finish first. */
