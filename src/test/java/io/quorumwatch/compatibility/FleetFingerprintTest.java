@@ -6,36 +6,25 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.fleet.SharedConfig;
 import io.quorumwatch.profile.Profiles;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** A fleet reports {@code config-differs} during an upgrade unless both releases fingerprint one configuration alike. A new default parameter of a profile changes it too. */
 class FleetFingerprintTest {
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "8b6ed980",
-                "826ebd22",
-                "72312fcd",
-                "0a97c88f",
-                "cb43af44",
-                "e58e805a",
-                "5764e7b9",
-                "39af69a8",
-                "343d1c9e",
-                "13a7a97d"
-            })
+    @FieldSource("io.quorumwatch.compatibility.Released#COMMITS")
     void equalsThatOfTheRelease(String release) throws Exception {
-        assertThat(fingerprints(release))
+        assertThat(fingerprints(Released.file(release + "/fleet.yaml")))
                 .isEqualTo(Files.readString(Released.file(release + "/fleet-fingerprints.txt"))
                         .strip());
     }
 
-    private static String fingerprints(String release) throws Exception {
-        AgentConfig config = Released.load(Released.file(release + "/fleet.yaml"));
+    static String fingerprints(Path file) throws Exception {
+        AgentConfig config = Released.load(file);
         SharedConfig shared = SharedConfig.of(
                 config,
                 2,

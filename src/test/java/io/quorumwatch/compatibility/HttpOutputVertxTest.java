@@ -17,7 +17,6 @@ import io.vertx.core.VertxOptions;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -36,7 +35,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class HttpOutputVertxTest {
 
     private static final ObjectMapper JSON = new ObjectMapper();
-    private static final Map<String, String> FIXTURES = Map.of(
+    static final Map<String, String> FIXTURES = Map.of(
             "/health", "health",
             "/health/store", "health_store",
             "/health/store/member", "health_store_member",
@@ -49,7 +48,7 @@ class HttpOutputVertxTest {
             "/api/v1/blind-spots", "api_v1_blind-spots");
 
     private static Vertx vertx;
-    private static HttpProbe http;
+    static HttpProbe http;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
@@ -78,35 +77,22 @@ class HttpOutputVertxTest {
     void keepsJsonFieldsAndMetrics() throws Exception {
         Set<String> fields = new TreeSet<>();
         for (var fixture : FIXTURES.entrySet()) {
-            for (String directory : List.of(
-                    "http/",
-                    "8b6ed980/http/",
-                    "826ebd22/http/",
-                    "72312fcd/http/",
-                    "0a97c88f/http/",
-                    "cb43af44/http/",
-                    "e58e805a/http/",
-                    "5764e7b9/http/",
-                    "39af69a8/http/",
-                    "343d1c9e/http/",
-                    "13a7a97d/http/")) {
-                Path file = Released.file(directory + fixture.getValue() + ".json");
-                fields.addAll(fields(fixture.getKey(), JSON.readTree(file.toFile())));
+            String file = "http/" + fixture.getValue() + ".json";
+            fields.addAll(
+                    fields(fixture.getKey(), JSON.readTree(Released.file(file).toFile())));
+            for (String release : Released.COMMITS) {
+                fields.addAll(fields(
+                        fixture.getKey(),
+                        JSON.readTree(Released.file(release + "/" + file).toFile())));
             }
         }
         // These depend on the load of the machine and on how long the static mock has been running.
         fields.removeIf(field -> field.matches(".*\\.components\\.(agent|committee)/\\w+\\.(reason|details).*"));
         fields.removeIf(field -> field.contains(".impact.members.server-1"));
-        Set<Set<String>> series = series(Files.readString(Released.file("series.txt"))
-                + Files.readString(Released.file("826ebd22/series.txt"))
-                + Files.readString(Released.file("72312fcd/series.txt"))
-                + Files.readString(Released.file("0a97c88f/series.txt"))
-                + Files.readString(Released.file("cb43af44/series.txt"))
-                + Files.readString(Released.file("e58e805a/series.txt"))
-                + Files.readString(Released.file("5764e7b9/series.txt"))
-                + Files.readString(Released.file("39af69a8/series.txt"))
-                + Files.readString(Released.file("343d1c9e/series.txt"))
-                + Files.readString(Released.file("13a7a97d/series.txt")));
+        Set<Set<String>> series = series(Files.readString(Released.file("series.txt")));
+        for (String release : Released.since("826ebd22")) {
+            series.addAll(series(Files.readString(Released.file(release + "/series.txt"))));
+        }
 
         Eventually.passes("every released field and series is seen", Waiting.LIMIT, () -> {
             for (String path : FIXTURES.keySet()) {

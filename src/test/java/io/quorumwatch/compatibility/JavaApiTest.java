@@ -15,11 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 @Tag("slow")
 class JavaApiTest {
@@ -28,21 +29,7 @@ class JavaApiTest {
 
     /** Each jar has the classes that its release's manual offers. Up to 0.2.0, it also has every type in their signatures. */
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "api.jar",
-                "api-80e2604b.jar",
-                "api-8b6ed980.jar",
-                "api-826ebd22.jar",
-                "api-72312fcd.jar",
-                "api-0a97c88f.jar",
-                "api-cb43af44.jar",
-                "api-e58e805a.jar",
-                "api-5764e7b9.jar",
-                "api-39af69a8.jar",
-                "api-343d1c9e.jar",
-                "api-13a7a97d.jar"
-            })
+    @MethodSource("jars")
     void keepsEveryReleasedClassAndMember(String release) throws Exception {
         Options options = Options.newDefault();
         List<JApiClass> classes = new JarArchiveComparator(JarArchiveComparatorOptions.of(options))
@@ -62,6 +49,12 @@ class JavaApiTest {
         assertThat(broken.stream().map(JApiClass::getFullyQualifiedName))
                 .as(() -> new StdoutOutputGenerator(options, new ArrayList<>(broken)).generate())
                 .isEmpty();
+    }
+
+    static Stream<String> jars() {
+        return Stream.concat(
+                Stream.of("api.jar", "api-80e2604b.jar"),
+                Released.COMMITS.stream().map(commit -> "api-" + commit + ".jar"));
     }
 
     @BeforeAll

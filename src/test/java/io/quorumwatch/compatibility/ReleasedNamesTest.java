@@ -26,7 +26,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** The names and keys that alerting rules, scripts, configurations and custom profiles rely on. */
@@ -35,21 +35,10 @@ class ReleasedNamesTest {
 
     private static final ProfileVocabulary VOCABULARY =
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
+    static final List<String> WITH_CHART = Released.since("826ebd22");
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "8b6ed980",
-                "826ebd22",
-                "72312fcd",
-                "0a97c88f",
-                "cb43af44",
-                "e58e805a",
-                "5764e7b9",
-                "39af69a8",
-                "343d1c9e",
-                "13a7a97d"
-            })
+    @FieldSource("io.quorumwatch.compatibility.Released#COMMITS")
     void keepsMetricsSignalsConditionsCausesAndLimits(String release) throws IOException {
         Set<String> missing = new TreeSet<>(Files.readAllLines(Released.file(release + "/names.txt")));
 
@@ -59,19 +48,7 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "8b6ed980",
-                "826ebd22",
-                "72312fcd",
-                "0a97c88f",
-                "cb43af44",
-                "e58e805a",
-                "5764e7b9",
-                "39af69a8",
-                "343d1c9e",
-                "13a7a97d"
-            })
+    @FieldSource("io.quorumwatch.compatibility.Released#COMMITS")
     void keepsDocumentedRoutesAndJsonFields(String release) throws IOException {
         Set<String> missing = api(Released.file(release + "/openapi.yaml"));
         assertThat(missing).contains("/paths//health/get");
@@ -104,18 +81,7 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "826ebd22",
-                "72312fcd",
-                "0a97c88f",
-                "cb43af44",
-                "e58e805a",
-                "5764e7b9",
-                "39af69a8",
-                "343d1c9e",
-                "13a7a97d"
-            })
+    @FieldSource("WITH_CHART")
     void keepsChartValues(String release) throws IOException {
         Set<String> missing = valuePaths("", yaml(Released.file(release + "/chart-values.yaml")));
         assertThat(missing).contains(".guard.certManager.enabled");

@@ -20,7 +20,8 @@ class ReleasedDeliveriesTest {
         "5764e7b9, outage",
         "39af69a8, outage",
         "343d1c9e, outage",
-        "13a7a97d, outage/1798966560"
+        "13a7a97d, outage/1798966560",
+        "2df84bb3, outage/1799035070"
     })
     void anOpenOutageKeepsItsDeduplicationKey(String release, String suffix, @TempDir Path journal) throws IOException {
         Files.copy(

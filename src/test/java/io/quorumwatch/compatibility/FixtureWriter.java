@@ -1,0 +1,135 @@
+package io.quorumwatch.compatibility;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.Eventually;
+import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.RunningAgent;
+import io.quorumwatch.testing.process.WorkDirectory;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Writes the fixtures that need a running release. {@code scripts/write-fixtures} starts it with the release's own classes. */
+final class FixtureWriter {
+
+    private static final String RECEIVERS = """
+            notify:
+              labels: {site: eu}
+              alertmanagers: [{url: "http://RECEIVER"}]
+              slack: [{url: "http://RECEIVER/slack"}]
+              pagerduty: [{url: "http://RECEIVER/pagerduty", routing-key: "0123456789abcdef0123456789abcdef"}]
+            """;
+
+    private static final List<String> STORED =
+            List.of("journal-00000001.jsonl", "deliveries.jsonl", "history/status.json", "incidents/activity.json");
+
+    private FixtureWriter() {}
+
+    /** Takes the release's directory of fixtures, which already has its {@code fleet.yaml}. */
+    public static void main(String[] arguments) throws Exception {
+        Path fixtures = Path.of(arguments[0]);
+        Files.write(fixtures.resolve("names.txt"), ReleasedNamesTest.names());
+        write(
+                fixtures.resolve("fleet-fingerprints.txt"),
+                FleetFingerprintTest.fingerprints(fixtures.resolve("fleet.yaml")) + "\n");
+        try (WorkDirectory work = WorkDirectory.create("fixtures")) {
+            writeResponses(fixtures, work.path());
+            writeJournal(fixtures.resolve("journal"), work.path().resolve("outage"));
+        }
+    }
+
+    /** The responses of the agent that {@link HttpOutputVertxTest} starts, once its incident is open. */
+    private static void writeResponses(Path fixtures, Path work) throws Exception {
+        HttpOutputVertxTest.start(work);
+        try {
+            HttpProbe http = HttpOutputVertxTest.http;
+            Eventually.passes(
+                    "the stopped member has an incident",
+                    Waiting.LIMIT,
+                    () -> assertThat(http.get("/api/v1/incidents").body())
+                            .contains("member-down", "quorum-lost", "cluster-not-ready"));
+            for (var route : HttpOutputVertxTest.FIXTURES.entrySet()) {
+                write(
+                        fixtures.resolve("http/" + route.getValue() + ".json"),
+                        http.get(route.getKey()).body());
+            }
+            Files.write(
+                    fixtures.resolve("series.txt"), series(http.get("/metrics").body()));
+        } finally {
+            HttpOutputVertxTest.stop();
+        }
+    }
+
+    /** Each of the agent's own series, as its name and label names. */
+    private static List<String> series(String exposition) {
+        return exposition
+                .lines()
+                .filter(line -> line.startsWith("quorumwatch_"))
+                .map(line -> line.replaceAll("=\"[^\"]*\"", "").replaceFirst(" .*", ""))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** The state of an agent that is stopped in an outage of real etcd. A page for one member precedes the outage. */
+    private static void writeJournal(Path fixtures, Path journal) throws Exception {
+        Set<String> requests = ConcurrentHashMap.newKeySet();
+        Vertx vertx = Vertx.vertx();
+        try (EtcdCluster etcd = EtcdCluster.start(3)) {
+            String configuration = etcd.configuration("kv")
+                            .replace("journal-directory: none", "journal-directory: " + journal)
+                    + "    thresholds: {member-down: {warning: 3s, page: 5s}}\n"
+                    + RECEIVERS.replace(
+                            "RECEIVER", "127.0.0.1:" + receiver(vertx, requests).actualPort());
+            try (RunningAgent agent = RunningAgent.run(configuration)) {
+                agent.eventually(
+                        "it serves",
+                        view -> assertThat(view.get("/health/kv").status()).isEqualTo(200));
+                etcd.kill(2);
+                awaitMessage(requests, "etcd-3");
+                etcd.kill(1);
+                awaitMessage(requests, "kv is down");
+                int unused = agent.stop();
+            }
+        } finally {
+            Waiting.await(vertx.close());
+        }
+        for (String file : STORED) {
+            write(fixtures.resolve(file), Files.readString(journal.resolve(file)));
+        }
+    }
+
+    /** A mock of every receiver, which keeps the path and body of each request. */
+    private static HttpServer receiver(Vertx vertx, Set<String> requests) throws Exception {
+        return Waiting.await(vertx.createHttpServer()
+                .requestHandler(request -> request.body()
+                        .compose(body -> {
+                            requests.add(request.path() + " " + body);
+                            return request.response().end("[]");
+                        })
+                        .onFailure(Throwable::printStackTrace))
+                .listen(0, "127.0.0.1"));
+    }
+
+    private static void awaitMessage(Set<String> requests, String text) {
+        for (String path : List.of("/api/v2/alerts", "/slack", "/pagerduty")) {
+            Eventually.passes(
+                    path + " has \"" + text + '"',
+                    RunningAgent.LIMIT,
+                    () -> assertThat(requests).anyMatch(request -> request.startsWith(path) && request.contains(text)));
+        }
+    }
+
+    private static void write(Path file, String text) throws IOException {
+        Files.createDirectories(file.getParent());
+        Files.writeString(file, text);
+    }
+}
