@@ -30,11 +30,13 @@
         <include>LICENSE</include>
         <include>conf/**</include>
         <include>src/docs/**</include>
-        <!-- What the manual links to. PackagesIT follows every link. -->
+        <!-- What the users' pages link to. PackagesIT follows those links. -->
         <include>pom.xml</include>
         <include>scripts/kubernetes-node</include>
         <include>src/it/host/src/**</include>
-        <include>src/main/**</include>
+        <include>src/main/java/io/quorumwatch/bus/Addresses.java</include>
+        <include>src/main/java/io/quorumwatch/custom/WatcherContext.java</include>
+        <include>src/main/resources/**</include>
         <include>src/test/java/io/quorumwatch/example/**</include>
         <include>src/test/java/io/quorumwatch/web/CoreAloneVertxTest.java</include>
         <include>src/test/rust/zipnet-sim/src/main.rs</include>

@@ -64,6 +64,8 @@ class PackagesIT {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path page : files.filter(
                             file -> file.toString().endsWith(".md") && !file.startsWith(root.resolve("licenses")))
+                    // Contributors have a clone, with the sources that these pages link to.
+                    .filter(file -> !file.startsWith(root.resolve("src/docs/contributing")))
                     .toList()) {
                 RELATIVE_LINK
                         .matcher(Files.readString(page))
