@@ -32,6 +32,9 @@
     <netty.version>4.2.21.Final</netty.version>
     <jmustache.version>1.16</jmustache.version>
     <jackson.version>2.23.0</jackson.version>
+    <!-- The oldest that a host may choose. src/it/host also runs on these. -->
+    <vertx.oldest>5.1.6</vertx.oldest>
+    <jackson.oldest>2.18.2</jackson.oldest>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <micrometer.version>1.18.0</micrometer.version>

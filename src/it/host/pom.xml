@@ -7,6 +7,9 @@
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <host.vertx>@vertx.version@</host.vertx>
+    <host.oldest>false</host.oldest>
+    <host.jraft.phase>compile</host.jraft.phase>
   </properties>
   <dependencies>
     <dependency>
@@ -23,7 +26,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-health-check</artifactId>
-      <version>@vertx.version@</version>
+      <version>${host.vertx}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.ratis</groupId>
@@ -91,6 +94,8 @@
               <executable>${java.home}/bin/java</executable>
               <timeout>600000</timeout>
               <arguments>
+                <argument>-Dhost.oldest=${host.oldest}</argument>
+                <argument>-Dhost.certificates=@project.basedir@/src/test/resources/tls</argument>
                 <argument>-cp</argument>
                 <classpath/>
                 <argument>example.Host</argument>
@@ -99,7 +104,7 @@
           </execution>
           <execution>
             <id>jraft</id>
-            <phase>compile</phase>
+            <phase>${host.jraft.phase}</phase>
             <goals>
               <goal>exec</goal>
             </goals>
@@ -119,4 +124,33 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <profile>
+      <!-- A host whose BOMs choose the oldest supported versions. The Raft libraries use neither, so their slow checks are left out. -->
+      <id>oldest</id>
+      <properties>
+        <host.vertx>@vertx.oldest@</host.vertx>
+        <host.oldest>true</host.oldest>
+        <host.jraft.phase>none</host.jraft.phase>
+      </properties>
+      <dependencyManagement>
+        <dependencies>
+          <dependency>
+            <groupId>com.fasterxml.jackson</groupId>
+            <artifactId>jackson-bom</artifactId>
+            <version>@jackson.oldest@</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
+          <dependency>
+            <groupId>io.vertx</groupId>
+            <artifactId>vertx-stack-depchain</artifactId>
+            <version>${host.vertx}</version>
+            <type>pom</type>
+            <scope>import</scope>
+          </dependency>
+        </dependencies>
+      </dependencyManagement>
+    </profile>
+  </profiles>
 </project>

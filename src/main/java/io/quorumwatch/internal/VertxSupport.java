@@ -1,17 +1,26 @@
 package io.quorumwatch.internal;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.cfg.PackageVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Checks that the host's Vert.x has the internal types that this package uses. It names them as text, so it loads with any version. */
+/** Checks the host's versions of Vert.x and Jackson. It names Vert.x's internal types as text, so it loads with any version. */
 public final class VertxSupport {
 
     /** The minor version that the agent is built and tested with. */
     static final String SUPPORTED = "5.2";
+
+    /** The older minor version on which {@code src/it/host} also runs. */
+    static final String PARTLY_TESTED = "5.1";
+
+    private static final int OLDEST_JACKSON_MINOR = 18;
 
     static final List<String> INTERNAL_TYPES = List.of(
             "io.vertx.core.http.impl.HttpClientConnection",
@@ -31,24 +40,51 @@ public final class VertxSupport {
 
     private static final String UNKNOWN = "of an unknown version";
 
+    private static final Set<String> CHECKED_FEATURES = ConcurrentHashMap.newKeySet();
+
     private VertxSupport() {}
 
     /**
-     * Logs a warning if Vert.x has another minor version.
+     * Logs a warning if the minor version of Vert.x is untested, or if Jackson is too old.
      *
      * @throws IllegalStateException if an internal type is absent
      */
     public static void check() {
-        String warning = check(VertxSupport.class.getClassLoader());
+        warn("vertx_version_untested", check(VertxSupport.class.getClassLoader()));
+        warn("jackson_too_old", checkJackson("jackson-core", new JsonFactory().version()));
+        warn("jackson_too_old", checkJackson("jackson-databind", PackageVersion.VERSION));
+    }
+
+    /** Logs a warning, once, if this feature was not tested on the host's Vert.x although the rest of the agent was. */
+    public static void checkFeature(String feature) {
+        if (CHECKED_FEATURES.add(feature)) {
+            warn("vertx_version_untested", checkFeature(VertxSupport.class.getClassLoader(), feature));
+        }
+    }
+
+    static @Nullable String checkFeature(ClassLoader loader, String feature) {
+        String found = version(loader);
+        return found.startsWith(PARTLY_TESTED + ".")
+                ? "found Vert.x " + found + ", but " + feature + " is tested only on " + SUPPORTED
+                : null;
+    }
+
+    static @Nullable String checkJackson(String artifact, com.fasterxml.jackson.core.Version found) {
+        return found.getMajorVersion() == 2 && found.getMinorVersion() < OLDEST_JACKSON_MINOR
+                ? "found " + artifact + " " + found + ", but Quorumwatch needs 2." + OLDEST_JACKSON_MINOR + " or newer"
+                : null;
+    }
+
+    private static void warn(String event, @Nullable String warning) {
         if (warning != null) {
             LoggerFactory.getLogger(VertxSupport.class)
                     .atWarn()
                     .addKeyValue("error", warning)
-                    .log("vertx_version_untested");
+                    .log(event);
         }
     }
 
-    /** Returns the warning, or null for the supported version. */
+    /** Returns the warning, or null for a tested version. */
     static @Nullable String check(ClassLoader loader) {
         String found = version(loader);
         // Looking for the class files spares an agent without PostgreSQL checks the loading of that client.
@@ -57,11 +93,11 @@ public final class VertxSupport {
                 .filter(type -> hasPostgres || type.startsWith("io.vertx.core."))
                 .filter(type -> loader.getResource(type.replace('.', '/') + ".class") == null)
                 .toList();
-        String versions = "found Vert.x " + found + ", but Quorumwatch supports " + SUPPORTED;
+        String versions = "found Vert.x " + found + ", but Quorumwatch supports " + PARTLY_TESTED + " and " + SUPPORTED;
         if (!absent.isEmpty()) {
             throw new IllegalStateException(versions + "; the class path lacks " + String.join(", ", absent));
         }
-        return found.startsWith(SUPPORTED + ".") ? null : versions;
+        return found.startsWith(SUPPORTED + ".") || found.startsWith(PARTLY_TESTED + ".") ? null : versions;
     }
 
     private static String version(ClassLoader loader) {

@@ -3,6 +3,7 @@ package io.quorumwatch.wiring;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.EventBusAddress;
+import io.quorumwatch.internal.VertxSupport;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.check.Protocol;
@@ -33,6 +34,8 @@ final class Prerequisites {
             try {
                 if (configured) {
                     Class.forName(type, false, Prerequisites.class.getClassLoader());
+                    // The test on an older Vert.x excludes all these libraries.
+                    VertxSupport.checkFeature(feature);
                 }
             } catch (ClassNotFoundException | NoClassDefFoundError missing) {
                 throw new IllegalStateException(
@@ -45,6 +48,9 @@ final class Prerequisites {
 
     /** Throws {@link IllegalStateException} with the first thing that is missing. */
     static void check(AgentConfig config, Profiles profiles, boolean inFleet) {
+        if (inFleet) {
+            VertxSupport.checkFeature("a fleet");
+        }
         Library.MAIL.requireIf(
                 config.notification().receivers().stream().anyMatch(receiver -> receiver.email() != null));
         for (ClusterConfig cluster : config.clusters()) {
@@ -53,6 +59,9 @@ final class Prerequisites {
                     profile.json().plan().checks().stream().anyMatch(check -> check.protocol() == Protocol.POSTGRES));
             Library.PROTOBUF.requireIf(cluster.parameters().grpcPort() != 0);
             Library.KECCAK.requireIf(profile.format() == PageFormat.ANSWERS);
+            if (cluster.discover() != null && cluster.discover().dnsName() != null) {
+                VertxSupport.checkFeature("discovery by DNS");
+            }
             if (EventBusAddress.isUsedBy(cluster)) {
                 checkEventBus(cluster, profile, inFleet);
             }

@@ -3,6 +3,7 @@ package io.quorumwatch.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import com.fasterxml.jackson.core.util.VersionUtil;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,7 +41,7 @@ class VertxSupportTest {
     void anAbsentTypeFailsWithBothVersions() {
         assertThatIllegalStateException()
                 .isThrownBy(() -> VertxSupport.check(vertx("5.0.12", "HttpClientConnection.class")))
-                .withMessage("found Vert.x 5.0.12, but Quorumwatch supports 5.2; the class path lacks"
+                .withMessage("found Vert.x 5.0.12, but Quorumwatch supports 5.1 and 5.2; the class path lacks"
                         + " io.vertx.core.http.impl.HttpClientConnection");
     }
 
@@ -48,7 +49,24 @@ class VertxSupportTest {
     void onlyAnotherMinorVersionGetsAWarning() {
         assertThat(VertxSupport.check(vertx("5.2.99", "none"))).isNull();
         assertThat(VertxSupport.check(vertx("5.20.0", "none")))
-                .isEqualTo("found Vert.x 5.20.0, but Quorumwatch supports 5.2");
+                .isEqualTo("found Vert.x 5.20.0, but Quorumwatch supports 5.1 and 5.2");
+    }
+
+    @Test
+    void theOlderVersionWarnsOnlyForAnUntestedFeature() {
+        assertThat(VertxSupport.check(vertx("5.1.6", "none"))).isNull();
+        assertThat(VertxSupport.checkFeature(vertx("5.1.6", "none"), "notify.email"))
+                .isEqualTo("found Vert.x 5.1.6, but notify.email is tested only on 5.2");
+        assertThat(VertxSupport.checkFeature(vertx("5.2.3", "none"), "notify.email"))
+                .isNull();
+    }
+
+    @Test
+    void anOldJacksonGetsAWarningThatNamesTheMinimum() {
+        assertThat(VertxSupport.checkJackson("jackson-core", VersionUtil.parseVersion("2.17.3", "", "")))
+                .isEqualTo("found jackson-core 2.17.3, but Quorumwatch needs 2.18 or newer");
+        assertThat(VertxSupport.checkJackson("jackson-core", VersionUtil.parseVersion("2.18.0", "", "")))
+                .isNull();
     }
 
     private static ClassLoader vertx(String version, String absentFile) {

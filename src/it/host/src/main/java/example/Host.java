@@ -18,7 +18,13 @@ public final class Host {
         EmbeddedAgentCheck.run();
         OwnWatcherCheck.run();
         DependencyCheck.run();
-        RaftGroupCheck.run();
+        new OutageCheck().run(Path.of(System.getProperty("host.certificates")));
+        if (Boolean.getBoolean("host.oldest")) {
+            String jars = System.getProperty("java.class.path");
+            expect(jars.contains("vertx-core-5.1.") && jars.contains("jackson-databind-2.18."), "the oldest versions");
+        } else {
+            RaftGroupCheck.run();
+        }
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Vertx vertx = Vertx.vertx();
         try {
