@@ -70,6 +70,11 @@ public final class VertxInternals {
         };
     }
 
+    /** Returns whether the context's verticle was undeployed or failed to start. */
+    public static boolean isUndeployed(Context verticle) {
+        return ((ContextInternal) verticle).closeFuture().isClosed();
+    }
+
     /** Creates a Vert.x instance whose worker pools come from a function of their thread factory and maximum size. */
     public static Vertx create(
             VertxOptions options,

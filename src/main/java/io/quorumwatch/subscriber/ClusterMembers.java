@@ -52,7 +52,7 @@ public final class ClusterMembers {
         return new ClusterMembers(report.getString("leader"), states, reasons);
     }
 
-    /** The name of the one responding member that leads; null if there is none, or more than one. */
+    /** The name of the one responding member that leads; null if there is none, or more than one. That member may not serve; see {@link #states}. */
     public @Nullable String leader() {
         return leader;
     }

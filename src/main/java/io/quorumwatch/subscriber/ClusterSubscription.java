@@ -2,7 +2,6 @@ package io.quorumwatch.subscriber;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
-import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.SystemClock;
@@ -42,6 +41,8 @@ public final class ClusterSubscription {
     /** Silence on the bus does not show that the agent is gone, and a message can be lost. */
     private static final Duration HEARTBEAT = Duration.ofSeconds(2);
 
+    private static final String LIFETIME_ADDRESS = "quorumwatch.subscription";
+
     private static final Logger logger = LoggerFactory.getLogger(ClusterSubscription.class);
 
     private final AgentClock clock = new SystemClock();
@@ -60,7 +61,12 @@ public final class ClusterSubscription {
     private boolean unreadable;
     private boolean faked;
     private volatile boolean closed;
-    private volatile Runnable removeUndeployHook = () -> {};
+
+    /** What the handler threw for the current state, if no caller's future has failed with it. */
+    private @Nullable Throwable unreported;
+
+    /** Vert.x unregisters a verticle's consumers when it undeploys the verticle, and has no other public hook for that. */
+    private final MessageConsumer<Object> lifetime;
 
     private ClusterSubscription(
             Vertx vertx, String cluster, boolean followsMembers, BiConsumer<ClusterReport, ClusterMembers> handler) {
@@ -71,6 +77,7 @@ public final class ClusterSubscription {
         bus = vertx.eventBus();
         subscriptions = OpenSubscriptions.of(vertx);
         heartbeat = new PollLoop(Timers.of(vertx), clock, HEARTBEAT, this::refresh);
+        lifetime = bus.localConsumer(LIFETIME_ADDRESS, none -> {});
     }
 
     /** Starts to follow the cluster of this name. */
@@ -88,8 +95,9 @@ public final class ClusterSubscription {
 
     private ClusterSubscription started() {
         subscriptions.add(this);
-        if (context.deploymentID() != null) {
-            removeUndeployHook = VertxInternals.onUndeploy(context, this::markClosed);
+        lifetime.endHandler(unregistered -> markClosed());
+        if (OptionalInternals.isUndeployed(context)) {
+            close();
         }
         context.runOnContext(now -> start());
         return this;
@@ -98,7 +106,7 @@ public final class ClusterSubscription {
     /** Ends the subscription. May be called from any thread. */
     public void close() {
         markClosed();
-        removeUndeployHook.run();
+        var unusedLifetime = lifetime.unregister();
         context.runOnContext(now -> {
             heartbeat.stop();
             consumers.forEach(consumer -> {
@@ -112,28 +120,45 @@ public final class ClusterSubscription {
         subscriptions.remove(this);
     }
 
+    /** The end handler runs later than the undeployment, so the consumer itself is asked too. */
+    private boolean isClosed() {
+        return closed || !lifetime.isRegistered();
+    }
+
     String cluster() {
         return cluster;
     }
 
-    /** Delivers a fake's state, and ignores agents from then on. The result fails with what the handler throws. */
+    /**
+     * Delivers a fake's state, and ignores agents from then on. The result fails with what the handler throws. No test gets the result
+     * of the first state, so its repeats fail instead.
+     */
     Future<Void> fake(ClusterReply reply) {
         Promise<Void> handled = Promise.promise();
         context.runOnContext(now -> {
+            boolean first = !faked;
             faked = true;
             try {
                 deliver(reply.report(), followsMembers ? reply.members() : ClusterMembers.UNKNOWN);
             } catch (Throwable error) {
+                unreported = first ? error : null;
                 handled.fail(error);
                 throw error;
             }
-            handled.complete();
+            if (unreported == null) {
+                handled.complete();
+            } else {
+                handled.fail(unreported);
+            }
         });
         return handled.future();
     }
 
     private void start() {
         BusCodec.registerAll(bus);
+        if (isClosed()) {
+            return;
+        }
         List<String> addresses = followsMembers
                 ? List.of(Addresses.HEALTH, Addresses.INCIDENT, Addresses.members(cluster))
                 : List.of(Addresses.HEALTH, Addresses.INCIDENT);
@@ -146,7 +171,7 @@ public final class ClusterSubscription {
     /** One request at a time keeps the reports in order. */
     private void refresh() {
         outdated = requesting;
-        if (requesting || closed || faked) {
+        if (requesting || isClosed() || faked) {
             return;
         }
         requesting = true;
@@ -204,10 +229,16 @@ public final class ClusterSubscription {
     }
 
     private void deliver(ClusterReport report, ClusterMembers members) {
-        if (!closed && !(report.repeats(last) && members.equals(lastMembers))) {
+        if (!isClosed() && !(report.repeats(last) && members.equals(lastMembers))) {
             last = report;
             lastMembers = members;
-            handler.accept(report, members);
+            unreported = null;
+            try {
+                handler.accept(report, members);
+            } catch (Throwable error) {
+                unreported = error;
+                throw error;
+            }
         }
     }
 }

@@ -11,14 +11,16 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.internal.HostFutures;
+import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.subscriber.ClusterMembers.State;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -26,14 +28,17 @@ import org.jspecify.annotations.Nullable;
  * A cluster for the tests of a verticle that uses {@link ClusterSubscription}. It needs no agent and no test library.
  *
  * <pre>{@code
- * FakeCluster kv = FakeCluster.serving(vertx, "kv", "n1", "n2", "n3");
+ * FakeCluster kv = FakeCluster.starting(vertx, "kv", "n1", "n2", "n3");
  * vertx.deployVerticle(verticle).await();
+ * kv.startAgent().await();
+ * kv.serve("n1").await();
  * kv.goDown("kv is down: its members have stopped.").await();
  * }</pre>
  *
  * <p>Every subscription to this name on the Vert.x instance follows the fake instead of an agent, whether it was opened before or after.
  * It gets every change, in order. The future of a change completes when all handlers have returned, and fails if one throws. A repeat
- * of the current state calls no handler, so a test can await one for the first report of a new subscription. Thread-safe.
+ * of the current state calls no handler, so a test can await one for the first report of a new subscription; it fails if the
+ * handler threw on that report. Thread-safe.
  */
 public final class FakeCluster {
 
@@ -42,69 +47,128 @@ public final class FakeCluster {
     private final List<String> members;
     private @Nullable Incident incident;
     private int incidents;
+    private String lastLeader;
 
     private FakeCluster(Vertx vertx, String name, List<String> members) {
+        if (members.isEmpty()) {
+            throw new IllegalArgumentException(name + " needs at least one member");
+        }
         this.vertx = vertx;
         this.name = name;
         this.members = members;
+        lastLeader = members.get(0);
+        BusCodec.registerAll(vertx.eventBus());
     }
 
     /** Creates a cluster that serves, with its first member as the leader. Like an agent, it registers the codecs of the bus records. */
     @CanIgnoreReturnValue
     public static FakeCluster serving(Vertx vertx, String name, String... members) {
-        if (members.length == 0) {
-            throw new IllegalArgumentException(name + " needs at least one member");
-        }
-        BusCodec.registerAll(vertx.eventBus());
         FakeCluster cluster = new FakeCluster(vertx, name, List.of(members));
         var unused = cluster.serve(members[0]);
         return cluster;
     }
 
-    /** Makes every member serve under this leader, and ends any incident. */
+    /** Like {@link #serving}, but begins as an agent does, in the state of {@link #startAgent}. */
     @CanIgnoreReturnValue
-    public Future<Void> serve(String leader) {
-        if (!members.contains(leader)) {
-            throw new IllegalArgumentException(leader + " is not one of the members " + members);
-        }
-        return healthy(leader);
+    public static FakeCluster starting(Vertx vertx, String name, String... members) {
+        FakeCluster cluster = new FakeCluster(vertx, name, List.of(members));
+        var unused = cluster.startAgent();
+        return cluster;
     }
 
-    /** Begins a normal election: the leader is null, while the report is healthy and has no incident. */
+    /** Reports an agent before its first scrape: unknown and unhealthy, with no leader and no incident. */
     @CanIgnoreReturnValue
-    public Future<Void> loseLeader() {
+    public synchronized Future<Void> startAgent() {
+        incident = null;
+        return show(
+                ClusterReport.unknown(name, UnknownReason.NOT_LOOKED_YET.word(), null),
+                new ClusterMembers(null, forEachMember(State.UNKNOWN), Map.of()));
+    }
+
+    /** Makes every member serve under this leader, and ends any incident. */
+    @CanIgnoreReturnValue
+    public synchronized Future<Void> serve(String leader) {
+        return healthy(member(leader));
+    }
+
+    /** Begins an election that the agent hardly notices: the leader is null, while the cluster serves and has no incident. */
+    @CanIgnoreReturnValue
+    public synchronized Future<Void> loseLeader() {
         return healthy(null);
+    }
+
+    /** Stops the latest leader. The service is unknown but the status stays healthy, and an incident warns unless it already pages. */
+    @CanIgnoreReturnValue
+    public synchronized Future<Void> holdElection() {
+        Map<String, State> states = new HashMap<>(forEachMember(State.SERVING));
+        states.put(lastLeader, State.NOT_SERVING);
+        Map<String, String> stopped = Map.of(lastLeader, "down");
+        updateIncident(new Impact(Impact.Service.UNKNOWN, stopped), false, name + " may not be serving.");
+        return show(
+                report(Impact.Service.UNKNOWN, HealthStatus.AFFECTED, Service.Reason.UNCONFIRMED.word()),
+                new ClusterMembers(null, states, stopped));
+    }
+
+    /** Like {@link #goDown}, in the seconds before the outage pages: the incident only warns, unless it already pages. */
+    @CanIgnoreReturnValue
+    public Future<Void> stopServing() {
+        return down(false, name + " is down.");
     }
 
     /** Stops every member. The reason is {@code no-leader}, and the incident is a page with this summary. A repeat changes only the summary. */
     @CanIgnoreReturnValue
-    public synchronized Future<Void> goDown(String summary) {
-        incident = incident == null ? openIncident(summary) : incident.withSummary(summary);
-        return show(new ClusterReply(
-                new ClusterReport(
-                        name,
-                        Impact.Service.NOT_SERVING,
-                        HealthStatus.NOT_READY,
-                        Service.Reason.NO_LEADER.word(),
-                        incident),
-                new ClusterMembers(null, forEachMember(State.NOT_SERVING), forEachMember("down"))));
+    public Future<Void> goDown(String summary) {
+        return down(true, summary);
     }
 
-    private synchronized Future<Void> healthy(@Nullable String leader) {
+    /** Makes every member serve under this leader while the incident stays open, until {@link #serve}. Without one, it opens a warning. */
+    @CanIgnoreReturnValue
+    public synchronized Future<Void> recover(String leader) {
+        ClusterMembers serving = new ClusterMembers(member(leader), forEachMember(State.SERVING), Map.of());
+        updateIncident(new Impact(Impact.Service.SERVING, Map.of()), false, name + " is serving again.");
+        return show(report(Impact.Service.SERVING, HealthStatus.AFFECTED, null), serving);
+    }
+
+    /** Reports that no agent responds: unknown and unhealthy, with no members and the last incident, if any. */
+    @CanIgnoreReturnValue
+    public synchronized Future<Void> loseAgent() {
+        return show(ClusterReport.unknown(name, ClusterReport.NO_AGENT, incident), ClusterMembers.UNKNOWN);
+    }
+
+    private Future<Void> healthy(@Nullable String leader) {
         incident = null;
-        return show(new ClusterReply(
-                new ClusterReport(name, Impact.Service.SERVING, HealthStatus.READY, null, null),
-                new ClusterMembers(leader, forEachMember(State.SERVING), Map.of())));
+        return show(
+                report(Impact.Service.SERVING, HealthStatus.READY, null),
+                new ClusterMembers(leader, forEachMember(State.SERVING), Map.of()));
     }
 
-    private Future<Void> show(ClusterReply reply) {
-        return HostFutures.onCallerContext(vertx, OpenSubscriptions.of(vertx).fake(reply));
+    private synchronized Future<Void> down(boolean pages, String summary) {
+        updateIncident(new Impact(Impact.Service.NOT_SERVING, forEachMember("down")), pages, summary);
+        return show(
+                report(Impact.Service.NOT_SERVING, HealthStatus.NOT_READY, Service.Reason.NO_LEADER.word()),
+                new ClusterMembers(null, forEachMember(State.NOT_SERVING), forEachMember("down")));
     }
 
-    private Incident openIncident(String summary) {
+    private ClusterReport report(Impact.Service service, HealthStatus status, @Nullable String reason) {
+        return new ClusterReport(name, service, status, reason, incident);
+    }
+
+    private Future<Void> show(ClusterReport report, ClusterMembers states) {
+        lastLeader = Objects.requireNonNullElse(states.leader(), lastLeader);
+        return OptionalInternals.forCaller(vertx, OpenSubscriptions.of(vertx).fake(new ClusterReply(report, states)));
+    }
+
+    /** Opens an incident or changes the open one, which remains a page once it has paged. */
+    private void updateIncident(Impact impact, boolean pages, String summary) {
+        Severity severity = pages ? Severity.PAGE : incident == null ? Severity.WARNING : incident.severity();
+        if (incident != null && incident.severity() == severity && impact.equals(incident.impact())) {
+            incident = incident.withSummary(summary);
+            return;
+        }
         // An id is made of the time, and a test can open two incidents within a millisecond.
-        Instant now = Instant.now().plusMillis(incidents++);
-        IncidentCondition condition = new IncidentCondition(Outage.CONDITION, null, Severity.PAGE, now, true, null);
+        Instant opened = incident == null ? Instant.now().plusMillis(incidents++) : incident.openedAt();
+        String condition = severity.pages() ? Outage.CONDITION : "member-down";
+        boolean firing = impact.service() != Impact.Service.SERVING;
         RankedCause cause = new RankedCause(
                 RankedCause.UNKNOWN,
                 Likelihood.POSSIBLE,
@@ -113,22 +177,29 @@ public final class FakeCluster {
                 List.of(),
                 List.of(),
                 "Start the members.");
-        return new Incident(
+        incident = new Incident(
                 name,
-                Incident.idOf(name, now),
-                IncidentState.OPENED,
-                now,
-                now,
+                Incident.idOf(name, opened),
+                incident == null ? IncidentState.OPENED : IncidentState.CHANGED,
+                opened,
+                opened,
                 null,
-                Severity.PAGE,
-                List.of(condition),
+                severity,
+                List.of(new IncidentCondition(condition, null, severity, opened, firing, null)),
                 List.of(cause),
                 null,
-                new Impact(Impact.Service.NOT_SERVING, forEachMember("down")),
+                impact,
                 Durations.ZERO,
                 List.of(),
                 summary,
-                Outage.starting(now, true));
+                severity.pages() ? Outage.starting(opened, true).withServingSince(firing ? null : opened) : null);
+    }
+
+    private String member(String member) {
+        if (!members.contains(member)) {
+            throw new IllegalArgumentException(member + " is not one of the members " + members);
+        }
+        return member;
     }
 
     private <T> Map<String, T> forEachMember(T value) {

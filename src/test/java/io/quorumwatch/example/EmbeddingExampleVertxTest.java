@@ -142,7 +142,7 @@ class EmbeddingExampleVertxTest {
                 + sourceOf(ClusterFollower.class)
                 + sourceOf(ClusterMonitor.class)
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/StubbedAgentVertxTest.java"))
-                + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/FakeClusterVertxTest.java"))
+                + sourceOf(OrderIntakeVertxTest.class)
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftAdapter.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftRoutes.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/JraftAdapter.java"))

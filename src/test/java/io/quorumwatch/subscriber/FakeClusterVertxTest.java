@@ -93,6 +93,53 @@ class FakeClusterVertxTest {
     }
 
     @Test
+    void anIncidentKeepsItsIdFromTheElectionToTheLossOfTheAgent(Vertx vertx) {
+        FakeCluster kv = FakeCluster.serving(vertx, "kv", "n1", "n2");
+        kv.holdElection().await();
+        List<ClusterReport> reports = new ArrayList<>();
+        List<String> seen = new ArrayList<>();
+        ClusterSubscription.openWithMembers(vertx, "kv", (report, members) -> {
+            reports.add(report);
+            seen.add(report.reason() + " " + report.incident().severity() + " " + members.states());
+        });
+        kv.holdElection().await();
+        kv.stopServing().await();
+        kv.goDown("kv is down.").await();
+        kv.recover("n2").await();
+        kv.loseAgent().await();
+
+        assertThat(seen)
+                .containsExactly(
+                        "unconfirmed WARNING {n1=NOT_SERVING, n2=SERVING}",
+                        "no-leader WARNING {n1=NOT_SERVING, n2=NOT_SERVING}",
+                        "no-leader PAGE {n1=NOT_SERVING, n2=NOT_SERVING}",
+                        "null PAGE {n1=SERVING, n2=SERVING}",
+                        "no-agent PAGE {}");
+        assertThat(reports)
+                .extracting(report -> report.incident().id())
+                .containsOnly(reports.get(0).incident().id());
+    }
+
+    @Test
+    void anExceptionOnTheFirstReportFailsItsRepeatWithoutAnotherCall(Vertx vertx) {
+        vertx.exceptionHandler(expected -> {});
+        FakeCluster kv = FakeCluster.serving(vertx, "kv", "n1");
+        List<ClusterReport> reports = new ArrayList<>();
+        ClusterSubscription.open(vertx, "kv", report -> {
+            reports.add(report);
+            assertThat(report.incident()).isNotNull();
+        });
+
+        assertThatThrownBy(() -> kv.serve("n1").await()).isInstanceOf(AssertionError.class);
+        assertThat(reports).hasSize(1);
+
+        kv.goDown("kv is down.").await();
+        assertThatThrownBy(() -> kv.serve("n1").await()).isInstanceOf(AssertionError.class);
+        kv.serve("n1").await();
+        assertThat(reports).hasSize(3);
+    }
+
+    @Test
     void aMistakeInTheHandlerOrTheTestFailsTheChange(Vertx vertx) {
         FakeCluster kv = FakeCluster.serving(vertx, "kv", "n1");
         ClusterSubscription.openWithMembers(
