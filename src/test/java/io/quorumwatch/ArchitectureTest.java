@@ -393,6 +393,16 @@ class ArchitectureTest {
                 .callMethod(ReceiverConfig.Kind.class, "ordinal")
                 .because("what differs between kinds of receiver is a method of their Integration")
                 .check(CLASSES);
+        noClasses()
+                .that()
+                .resideInAPackage("io.quorumwatch.notify..")
+                .and()
+                .haveNameNotMatching(".*\\.(Notifier|Dispatcher|SlackPreview)(\\$.*)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching(".*\\.notify\\.(Notifier|Dispatcher)(\\$.*)?")
+                .because("only their callers may know the classes at the top")
+                .check(CLASSES);
     }
 
     @Test

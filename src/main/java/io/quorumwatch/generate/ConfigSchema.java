@@ -8,6 +8,7 @@ import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.DurationText;
+import io.quorumwatch.config.template.BodyTemplate;
 import java.time.Duration;
 import java.util.Set;
 import java.util.TreeMap;
@@ -36,6 +37,7 @@ public final class ConfigSchema {
     /** The definitions that hold for every profile. The whole file is {@code config}. */
     static ObjectNode definitions() {
         ObjectNode definitions = (ObjectNode) Texts.tree(ConfigSchema.class, "config-schema.yaml");
+        BodyTemplate.PRESETS.forEach(definitions.withArray("/webhook/keys/template/one-of")::add);
         definitions.forEach(SchemaShorthands::expand);
         return definitions;
     }

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.config.AlertLabels;
-import io.quorumwatch.notify.Notifier;
+import io.quorumwatch.notify.AlertText;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,9 +25,9 @@ public final class Inhibitions {
               They still notify if the agent cannot reach Alertmanager. Only its outage alert inhibits QuorumwatchClusterNotReady.
             - If two agents report different severities for a condition, the higher one inhibits the lower.
             - An outage or an incident across clusters inhibits a cluster's other pages, but not critical alerts.
-            """.replace("%s", Notifier.ALERT_NAME);
+            """.replace("%s", AlertText.ALERT_NAME);
 
-    private static final String DIRECT = "alertname = " + Notifier.ALERT_NAME;
+    private static final String DIRECT = "alertname = " + AlertText.ALERT_NAME;
     private static final String GENERATED = "alertname =~ \"Quorumwatch.+\"";
 
     /** The alerts on conditions, and no others, carry this label. */

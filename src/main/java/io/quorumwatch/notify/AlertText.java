@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /** The identity and the readable fields of an alert, which all message formats share. */
 public final class AlertText {
 
+    /** The {@code alertname} of every alert sent to Alertmanager. */
+    public static final String ALERT_NAME = "QuorumwatchIncident";
+
     /** With the longest names, this keeps a key within PagerDuty's 255 characters. */
     private static final int MAX_LABELS_IN_KEY = 80;
 
@@ -58,7 +61,7 @@ public final class AlertText {
     /** The labels by which Alertmanager identifies it. */
     public static SortedMap<String, String> labels(Alert alert) {
         SortedMap<String, String> labels = alert.allLabels();
-        labels.put("alertname", Notifier.ALERT_NAME);
+        labels.put("alertname", ALERT_NAME);
         labels.put("watched", alert.cluster().equals(ClusterConfig.AGENT) ? ClusterConfig.AGENT : alert.alias());
         labels.put("severity", alert.shared().severity(alert.severity().word()));
         labels.put("audience", Objects.requireNonNull(alert.audience()).word());

@@ -37,14 +37,14 @@ final class Coverage {
         if (working.stream().anyMatch(failing::isReplicatedBy)) {
             return true;
         }
-        return failing.integration().isChatOrMail()
+        return failing.role().isChatOrMail()
                 && working.stream().anyMatch(Receiver::takesWarnings)
                 && (working.stream().anyMatch(failing::sharesMailsWith) || pagersReplace(failing, working));
     }
 
     private boolean pagersReplace(Receiver failing, List<Receiver> working) {
         List<Receiver> pagers = working.stream()
-                .filter(other -> other.integration().isPager() && other.getsPageSeveritiesOf(failing))
+                .filter(other -> other.role().isPager() && other.getsPageSeveritiesOf(failing))
                 .toList();
         return !pagers.isEmpty()
                 && routes().stream()

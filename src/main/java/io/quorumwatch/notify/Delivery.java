@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /** One alert and how far its receiver has got with it. Only {@link #stored} survives a restart. Times are in nanoseconds since the start. */
 public final class Delivery {
 
+    /** After a start or a long pause, this is enough to evaluate a cluster and to outlast its recovery periods. */
+    public static final Duration REEVALUATION = Duration.ofSeconds(45);
+
     /** Identifies it among the deliveries of its receiver and alias. */
     final String channel;
 
@@ -89,7 +92,7 @@ public final class Delivery {
     /** Since when each statement has differed from the latest message. */
     private final Map<String, Long> differsSinceNanos = new HashMap<>();
 
-    /** No firing message is sent before this, because the alert comes from stored state that may be outdated. The limit is {@link Dispatcher#REEVALUATION}. */
+    /** No firing message is sent before this, because the alert comes from stored state that may be outdated. The limit is {@link #REEVALUATION}. */
     long heldUntilNanos;
 
     /** The next retry after a rejection, or the next repetition for Alertmanager. */

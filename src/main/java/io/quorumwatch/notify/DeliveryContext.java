@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** What all outboxes and senders of a {@link Dispatcher} share. */
+/** What all outboxes and senders of one agent share. */
 public final class DeliveryContext {
 
     private final String agentName;

@@ -42,13 +42,10 @@ final class Dispatcher {
     /** How often {@link #tick} must be called. */
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
-    /** After a start, this is enough to evaluate a cluster and to outlast its recovery periods. */
-    static final Duration REEVALUATION = Duration.ofSeconds(45);
-
     /** After a start, this is enough to find the agent's own failures again. */
     static final Duration AGENT_REEVALUATION = Duration.ofMinutes(3);
 
-    /** After so long an absence, every stored alert waits for the {@link #REEVALUATION}. */
+    /** After so long an absence, every stored alert waits for the {@link Delivery#REEVALUATION}. */
     private static final Duration STATE_OUTDATED_AFTER = Duration.ofMinutes(4);
 
     private final DeliveryContext shared;
@@ -83,7 +80,7 @@ final class Dispatcher {
             DeliveryGate gate,
             AgentHealth health,
             Supplier<@Nullable String> baseUrl,
-            Notifier.Listener listener,
+            DeliveryListener listener,
             Timers timers,
             AgentClock clock) {
         this.health = health;
@@ -213,7 +210,7 @@ final class Dispatcher {
             update(own);
         }
         Duration watching = Duration.ofNanos(shared.nanos() - watchingSinceNanos);
-        if (shared.gate().isCurrent() && watching.compareTo(REEVALUATION) >= 0) {
+        if (shared.gate().isCurrent() && watching.compareTo(Delivery.REEVALUATION) >= 0) {
             unconfirmed.entrySet().removeIf(each -> confirm(each.getKey(), each.getValue(), watching));
             unrecorded.removeIf(this::reconcileUnrecorded);
         }
@@ -353,7 +350,7 @@ final class Dispatcher {
     }
 
     private long afterReevaluation() {
-        return shared.nanos() + REEVALUATION.toNanos();
+        return shared.nanos() + Delivery.REEVALUATION.toNanos();
     }
 
     private Instant now() {

@@ -1,7 +1,6 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Resolution;
-import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.AgentClock;
@@ -11,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * All that the pipeline knows of one kind of receiver: its delivery protocol, what a message looks like, and how it is posted. The defaults
@@ -48,6 +46,9 @@ public interface Integration {
     /** The body and the additional headers of one request. */
     record Request(String body, Map<String, String> headers) {}
 
+    /** Who reads its messages, and whom they wake. */
+    ReceiverRole role();
+
     /** Renders one alert. */
     String render(Alert alert, Occasion occasion, ClusterContext context, Instant now);
 
@@ -60,7 +61,7 @@ public interface Integration {
         Alert resolved = firing.resolve(firing.content().resolvedAs(Resolution.RECOVERED, clock.wall()));
         return transport
                 .post(destination, render(firing, Occasion.FIRST, context, clock.wall()))
-                .compose(opened -> isReadByPeople()
+                .compose(opened -> role().isReadByPeople()
                         ? Future.succeededFuture(opened)
                         : transport.post(destination, render(resolved, Occasion.FIRST, context, clock.wall())))
                 .map(Duration.ZERO);
@@ -69,36 +70,6 @@ public interface Integration {
     /** The alerts that it can have for one cluster. */
     default List<Channel> channels() {
         return Channel.AUDIENCES;
-    }
-
-    /** Whether people read each message. They are spared routine work, and can get reminders. */
-    default boolean isReadByPeople() {
-        return true;
-    }
-
-    /** Whether people get only the short message of an alert, directly or passed on. */
-    default boolean showsShortMessage() {
-        return isReadByPeople();
-    }
-
-    /** The highest severity at which an update wakes nobody; null for a pager. */
-    default @Nullable Severity quietUpTo() {
-        return null;
-    }
-
-    /** Whether its pages are known to wake a person, so that it can {@linkplain Coverage cover} chat and mail. */
-    default boolean isPager() {
-        return false;
-    }
-
-    /** Whether it is known to wake nobody, so that a pager can cover it. */
-    default boolean isChatOrMail() {
-        return false;
-    }
-
-    /** Whether the receivers of this kind are replicas, which cover each other. */
-    default boolean hasReplicas() {
-        return false;
     }
 
     /** Whether its secret selects the service that gets a message, as a routing key does. */

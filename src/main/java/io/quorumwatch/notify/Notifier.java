@@ -25,7 +25,6 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,34 +33,15 @@ import org.slf4j.LoggerFactory;
 /** The verticle that notifies the receivers of the incidents on the bus. A slow or failing receiver delays no other. */
 public final class Notifier extends VerticleBase {
 
-    /** The {@code alertname} of every alert sent to Alertmanager. */
-    public static final String ALERT_NAME = "QuorumwatchIncident";
-
     /** Waiting for a request in flight keeps the next run from repeating it. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Logger logger = LoggerFactory.getLogger(Notifier.class);
 
-    /** Receives the state of delivery, on the notifier's context. Receivers are named as in {@link ReceiverNames}. */
-    public interface Listener {
-
-        void receiverAdded(String receiver);
-
-        void receiverRemoved(String receiver);
-
-        void attempted(String receiver, boolean accepted);
-
-        /** Reports the failing receivers with their errors, whenever they change. */
-        void failing(SortedMap<String, String> receivers);
-
-        /** Reports why the deliveries cannot be persisted, or null once that works again. */
-        void storeFailing(@Nullable String error);
-    }
-
     private final AgentConfig config;
     private final @Nullable StateDirectory directory;
     private final AgentHealth health;
-    private final Listener listener;
+    private final DeliveryListener listener;
     private final AgentClock clock;
 
     private DeliveryGate gate = DeliveryGate.OPEN;
@@ -78,7 +58,7 @@ public final class Notifier extends VerticleBase {
             AgentConfig config,
             @Nullable StateDirectory directory,
             AgentHealth health,
-            Listener listener,
+            DeliveryListener listener,
             AgentClock clock) {
         this.config = config;
         this.directory = directory;

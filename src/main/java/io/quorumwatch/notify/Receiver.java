@@ -34,6 +34,10 @@ public record Receiver(
         return config.kind();
     }
 
+    public ReceiverRole role() {
+        return integration.role();
+    }
+
     public String server() {
         return server(config.url());
     }
@@ -74,7 +78,7 @@ public record Receiver(
 
     /** Whether both are replicas of one kind of service, and the other gets the same pages. */
     boolean isReplicatedBy(Receiver other) {
-        return integration.hasReplicas()
+        return role() == ReceiverRole.ROUTER
                 && kind() == other.kind()
                 && config.match().equals(other.config.match())
                 && other.getsPageSeveritiesOf(this);
@@ -90,8 +94,7 @@ public record Receiver(
     }
 
     NewsRule newsRule() {
-        return new NewsRule(
-                config.allChanges(), integration.showsShortMessage(), config.absenceGrace(), integration.quietUpTo());
+        return new NewsRule(config.allChanges(), role().showsShortMessage(), config.absenceGrace(), role().quietUpTo());
     }
 
     @Override

@@ -27,7 +27,7 @@ final class Receivers {
     private final Transport transport;
     private final DeliveryContext shared;
     private final Timers timers;
-    private final Notifier.Listener listener;
+    private final DeliveryListener listener;
 
     private final Map<Receiver, NotificationSender> senders = new LinkedHashMap<>();
     private Map<Receiver, String> names = Map.of();
@@ -35,7 +35,7 @@ final class Receivers {
     private @Nullable Heartbeat heartbeat;
     private SortedMap<String, String> reported = new TreeMap<>();
 
-    Receivers(String agent, Transport transport, DeliveryContext shared, Timers timers, Notifier.Listener listener) {
+    Receivers(String agent, Transport transport, DeliveryContext shared, Timers timers, DeliveryListener listener) {
         this.agent = agent;
         this.transport = transport;
         this.shared = shared;
@@ -98,7 +98,7 @@ final class Receivers {
         alerts.forEach(each -> shared.store().remove(each.key()));
         assign(alerts, senders.keySet(), (sender, delivery) -> {
             delivery.heldUntilNanos = heldUntilNanos;
-            sender.protocol().restored(delivery, shared.nanos() + Dispatcher.REEVALUATION.toNanos());
+            sender.protocol().restored(delivery, shared.nanos() + Delivery.REEVALUATION.toNanos());
         });
     }
 

@@ -178,7 +178,8 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
         boolean opened = delivery.opened || receipts.open(alert.content(), alert.channel()) != null;
         Occasion occasion = !opened ? Occasion.FIRST : delivery.reminds ? Occasion.REMINDER : Occasion.UPDATE;
         Integration integration = outbox.receiver().integration();
-        Incident previous = occasion == Occasion.UPDATE && integration.isReadByPeople() ? delivery.sentContent : null;
+        Incident previous =
+                occasion == Occasion.UPDATE && integration.role().isReadByPeople() ? delivery.sentContent : null;
         delivery.untried = false;
         delivery.occasion = occasion;
         delivery.sentContent = null;

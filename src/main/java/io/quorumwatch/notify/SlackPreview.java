@@ -73,7 +73,7 @@ public final class SlackPreview {
     }
 
     /** A healthy agent, and a receiver that accepts everything. */
-    private record Surroundings(Consumer<Message> messages) implements Transport, AgentHealth, Notifier.Listener {
+    private record Surroundings(Consumer<Message> messages) implements Transport, AgentHealth, DeliveryListener {
 
         @Override
         public Future<Destination> resolve(Receiver receiver) {

@@ -6,7 +6,7 @@ import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.incident.journal.Journal;
 import io.quorumwatch.metrics.MetricNames;
 import io.quorumwatch.metrics.MetricsBinder;
-import io.quorumwatch.notify.Notifier;
+import io.quorumwatch.notify.DeliveryListener;
 import io.quorumwatch.watcher.SelfWatcher;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the results of the agent's own work in health, conditions and metrics: journal writes, deliveries, reloads and maintenance. */
-final class SelfReport implements Journal.Listener, Notifier.Listener {
+final class SelfReport implements Journal.Listener, DeliveryListener {
 
     private final HealthAggregator health;
     private final MetricsBinder metrics;

@@ -254,7 +254,7 @@ webhook:
     all-changes: {is: flag, description: "Send every change of an incident at once, including minor ones. Default: false."}
     min-severity: &min-severity {is: severity, description: "The lowest severity to send. Default: info."}
     match: &match {is: match, description: "Selects the incidents for this receiver. Default: all."}
-    template: {one-of: [discord, google-chat, mattermost, ntfy, teams, telegram], description: "A built-in body for a chat service."}
+    template: {one-of: [], description: "A built-in body for a chat service."}
     template-file: {is: text, description: "File with a Mustache template for the JSON body."}
     variables: {type: [object, "null"], additionalProperties: {is: text}, description: "Values for the template: chat_id for Telegram, and topic for ntfy."}
     absence-grace: &absence-grace {is: duration, description: "How long a member may be absent from a serving cluster before people are notified, or 0s. Default: 3m."}

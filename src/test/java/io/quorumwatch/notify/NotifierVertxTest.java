@@ -53,7 +53,7 @@ class NotifierVertxTest {
 
     private record Request(String path, @Nullable String signature, String body) {}
 
-    private final class Surroundings implements Notifier.Listener, AgentHealth {
+    private final class Surroundings implements DeliveryListener, AgentHealth {
 
         @Override
         public void receiverAdded(String receiver) {

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /** One agent's notifier in a {@link Simulation}, with a disk that survives its restarts. */
 final class SimulatedAgent
-        implements AgentClock, Transport, DeliveryStore, DeliveryGate, AgentHealth, Notifier.Listener {
+        implements AgentClock, Transport, DeliveryStore, DeliveryGate, AgentHealth, DeliveryListener {
 
     final String name;
 

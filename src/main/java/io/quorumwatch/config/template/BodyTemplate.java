@@ -18,13 +18,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A checked template, which renders valid JSON for every message. Every value is escaped for a JSON string, also in triple braces. */
 public final class BodyTemplate {
 
     /** The names of the templates that are built in. */
     public static final List<String> PRESETS =
-            List.of("discord", "google-chat", "mattermost", "ntfy", "teams", "telegram");
+            Stream.of(Preset.values()).map(Preset::key).toList();
 
     /** The texts that every message has. */
     public static final List<String> TEXTS =

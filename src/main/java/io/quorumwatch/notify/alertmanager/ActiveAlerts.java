@@ -2,7 +2,6 @@ package io.quorumwatch.notify.alertmanager;
 
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.Notifier;
 import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import io.vertx.core.Future;
@@ -23,7 +22,7 @@ record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
     private static final int MAX_BYTES = 2 << 20;
 
     private static final String FILTER =
-            "filter=" + URLEncoder.encode("alertname=\"" + Notifier.ALERT_NAME + "\"", StandardCharsets.UTF_8);
+            "filter=" + URLEncoder.encode("alertname=\"" + AlertText.ALERT_NAME + "\"", StandardCharsets.UTF_8);
 
     /** Fails unless Alertmanager responds with the whole list. */
     static Future<ActiveAlerts> read(Transport transport, Destination destination) {

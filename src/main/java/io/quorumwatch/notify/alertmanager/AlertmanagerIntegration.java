@@ -13,6 +13,7 @@ import io.quorumwatch.notify.DeliveryProtocol;
 import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.ReceiverRole;
 import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.AgentClock;
@@ -107,24 +108,8 @@ public final class AlertmanagerIntegration implements Integration {
     }
 
     @Override
-    public boolean isReadByPeople() {
-        return false;
-    }
-
-    /** People read what Alertmanager passes on. {@link AlertNews} sends it the other changes too. */
-    @Override
-    public boolean showsShortMessage() {
-        return true;
-    }
-
-    @Override
-    public boolean isPager() {
-        return true;
-    }
-
-    @Override
-    public boolean hasReplicas() {
-        return true;
+    public ReceiverRole role() {
+        return ReceiverRole.ROUTER;
     }
 
     /**

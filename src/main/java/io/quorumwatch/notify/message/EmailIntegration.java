@@ -1,11 +1,11 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.ReceiverRole;
 import io.vertx.ext.mail.MailMessage;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -70,12 +70,7 @@ public record EmailIntegration(Email email) implements MessageIntegration {
     }
 
     @Override
-    public Severity quietUpTo() {
-        return Severity.CRITICAL;
-    }
-
-    @Override
-    public boolean isChatOrMail() {
-        return true;
+    public ReceiverRole role() {
+        return ReceiverRole.CHAT_OR_MAIL;
     }
 }

@@ -1,6 +1,5 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.DeliveryProtocol;
 import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.Outbox;
@@ -12,11 +11,5 @@ public interface MessageIntegration extends Integration {
     @Override
     default DeliveryProtocol delivery(Outbox outbox, Transport transport) {
         return new MessageProtocol(outbox);
-    }
-
-    /** A template can give every message of a page the priority that wakes people, as that of ntfy does. */
-    @Override
-    default Severity quietUpTo() {
-        return Severity.WARNING;
     }
 }

@@ -31,7 +31,7 @@ final class MessageProtocol extends SequentialProtocol {
     MessageProtocol(Outbox outbox) {
         super(outbox);
         receiver = outbox.receiver();
-        forPeople = receiver.integration().isReadByPeople();
+        forPeople = receiver.role().isReadByPeople();
     }
 
     /** One message for the cluster is enough for people, whatever its audience. */

@@ -1,12 +1,12 @@
 package io.quorumwatch.notify.message;
 
 import io.quorumwatch.bus.JsonText;
-import io.quorumwatch.bus.Severity;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.ReceiverRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -118,12 +118,7 @@ public final class SlackIntegration implements MessageIntegration {
     }
 
     @Override
-    public Severity quietUpTo() {
-        return Severity.CRITICAL;
-    }
-
-    @Override
-    public boolean isChatOrMail() {
-        return true;
+    public ReceiverRole role() {
+        return ReceiverRole.CHAT_OR_MAIL;
     }
 }

@@ -2,15 +2,16 @@ package io.quorumwatch.notify.message;
 
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.template.BodyTemplate;
+import io.quorumwatch.config.template.Preset;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.ClusterContext;
 import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.ReceiverRole;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -27,23 +28,26 @@ public class TemplateIntegration implements MessageIntegration {
     /** Matches only from the start of a run of white space, or else a long run would take quadratic time. */
     private static final Pattern LINE_BREAK = Pattern.compile("(?<!\\s)\\s*\n\\s*");
 
-    /** The preset of ntfy is not among them, because its priority can wake people. */
-    private static final Set<String> CHAT_PRESETS = Set.of("discord", "google-chat", "mattermost", "teams", "telegram");
-
     private final BodyTemplate template;
+    private final ReceiverRole role;
 
     public TemplateIntegration(BodyTemplate template) {
         this.template = template;
+        role = Preset.named(template.name()).filter(Preset::isChat).isPresent()
+                ? ReceiverRole.CHAT_PRESET
+                : ReceiverRole.TEMPLATE;
     }
 
     /** A preset also follows the rules of its service. */
     public static TemplateIntegration of(BodyTemplate template) {
-        return switch (template.name()) {
-            case "discord" -> new DiscordIntegration(template);
-            case "teams" -> new TeamsIntegration(template);
-            case "telegram" -> new TelegramIntegration(template);
-            default -> new TemplateIntegration(template);
-        };
+        return Preset.named(template.name())
+                .map(preset -> switch (preset) {
+                    case DISCORD -> new DiscordIntegration(template);
+                    case TEAMS -> new TeamsIntegration(template);
+                    case TELEGRAM -> new TelegramIntegration(template);
+                    default -> new TemplateIntegration(template);
+                })
+                .orElseGet(() -> new TemplateIntegration(template));
     }
 
     /** The bytes that links take from the message's limit. */
@@ -79,8 +83,8 @@ public class TemplateIntegration implements MessageIntegration {
     }
 
     @Override
-    public boolean isChatOrMail() {
-        return CHAT_PRESETS.contains(template.name());
+    public ReceiverRole role() {
+        return role;
     }
 
     /** Two chats of one Telegram bot, or two ntfy topics, have the same URL. */

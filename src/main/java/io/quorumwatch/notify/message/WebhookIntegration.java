@@ -9,6 +9,7 @@ import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.ClusterContext;
+import io.quorumwatch.notify.ReceiverRole;
 import io.quorumwatch.notify.Signature;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,8 +44,8 @@ public final class WebhookIntegration implements MessageIntegration {
     }
 
     @Override
-    public boolean isReadByPeople() {
-        return false;
+    public ReceiverRole role() {
+        return ReceiverRole.PROGRAM;
     }
 
     @Override

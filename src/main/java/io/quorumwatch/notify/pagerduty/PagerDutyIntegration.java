@@ -13,6 +13,7 @@ import io.quorumwatch.notify.DeliveryProtocol;
 import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.PlainText;
+import io.quorumwatch.notify.ReceiverRole;
 import io.quorumwatch.notify.Transport;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -68,13 +69,8 @@ public final class PagerDutyIntegration implements Integration {
     }
 
     @Override
-    public boolean isReadByPeople() {
-        return false;
-    }
-
-    @Override
-    public boolean isPager() {
-        return true;
+    public ReceiverRole role() {
+        return ReceiverRole.PAGER;
     }
 
     @Override
