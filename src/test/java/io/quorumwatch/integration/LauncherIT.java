@@ -2,6 +2,8 @@ package io.quorumwatch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,6 +33,7 @@ class LauncherIT {
             for option; do
               case $option in
                 -XX:+PrintFlagsFinal) echo " size_t MaxHeapSize = $((${LIMIT_MB:-0} << 20)) UsePSAdaptiveSurvivorSizePolicy" ;;
+                -Xshare:dump) while [ -e "$HOME/hold" ]; do sleep 1; done ;;
                 -XX:DumpLoadedClassList=*) echo class >"${option#*=}" ;;
                 -XX:SharedArchiveFile=*) [ "$1" != -Xshare:dump ] || { [ -z "$FAIL" ] && echo archive >"${option#*=}"; exit; } ;;
               esac
@@ -159,13 +162,35 @@ class LauncherIT {
     }
 
     @Test
-    void aShortCommandUsesAnArchiveFromItsSecondRunUntilTheJarChanges() throws Exception {
+    void aShortCommandUsesAnArchiveFromTheBackgroundUntilTheJarChanges() throws Exception {
         assertThat(launch("status", Map.of())).contains("DumpLoadedClassList");
-        assertThat(launch("status", Map.of())).contains("SharedArchiveFile");
+        awaitArchiveAttempt();
         assertThat(launch("status", Map.of())).contains("SharedArchiveFile");
 
         Files.writeString(home.resolve("lib/quorumwatch.jar"), "upgraded");
         assertThat(launch("status", Map.of())).doesNotContain("SharedArchiveFile");
+        awaitArchiveAttempt();
+    }
+
+    @Test
+    void noCommandWaitsForTheArchiveOrBuildsItAgain() throws Exception {
+        Path hold = Files.createFile(home.resolve("hold"));
+
+        assertThat(launch("explain", Map.of())).contains("DumpLoadedClassList");
+        assertThat(launch("explain", Map.of())).doesNotContain("SharedArchiveFile", "DumpLoadedClassList");
+
+        Files.delete(hold);
+        awaitArchiveAttempt();
+        assertThat(launch("explain", Map.of())).contains("SharedArchiveFile");
+    }
+
+    /** An attempt ends by deleting its list of classes. */
+    private void awaitArchiveAttempt() {
+        Eventually.passes(
+                "the attempt has ended",
+                Waiting.LIMIT,
+                () -> assertThat(home.resolve(".cache/quorumwatch").toFile().list())
+                        .noneMatch(name -> name.endsWith(".classes")));
     }
 
     @Test
@@ -174,8 +199,8 @@ class LauncherIT {
         assertThat(launch("status", Map.of("QUORUMWATCH_CACHE", "small.yaml/cache")))
                 .doesNotContain("DumpLoadedClassList", "mkdir");
 
-        assertThat(launch("status", Map.of())).contains("DumpLoadedClassList");
-        assertThat(launch("status", Map.of("FAIL", "yes"))).doesNotContain("SharedArchiveFile");
+        assertThat(launch("status", Map.of("FAIL", "yes"))).contains("DumpLoadedClassList");
+        awaitArchiveAttempt();
         assertThat(launch("status", Map.of())).doesNotContain("SharedArchiveFile", "DumpLoadedClassList");
     }
 
