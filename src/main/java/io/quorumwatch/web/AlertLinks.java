@@ -43,6 +43,7 @@ public final class AlertLinks implements RouteSet {
     @Override
     public void mount(Router router) {
         RouteSet.read(router, "/runbook/:cluster", this::serveRunbook);
+        Refusals.explainKeptPrefix(router, () -> config.http().externalUrl());
     }
 
     private void serveRunbook(RoutingContext request) {

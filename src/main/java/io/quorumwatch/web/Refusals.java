@@ -8,6 +8,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.net.URI;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,6 +19,10 @@ final class Refusals {
 
     private static final Answer NOT_FOUND =
             Answer.refusal(404, "path not found", "GET /openapi.yaml lists the endpoints");
+    private static final Answer PREFIX_KEPT = Answer.refusal(
+            404,
+            "path not found",
+            "the path begins with the prefix of http.external-url, which the proxy must remove; in nginx, end proxy_pass with a slash");
     private static final Answer BAD_PATH =
             Answer.refusal(400, "the path or query cannot be decoded", "write % as %25 and use UTF-8");
     private static final Answer FAULT =
@@ -42,6 +49,16 @@ final class Refusals {
                 request -> Answer.methodNotAllowed(AllowedMethods.of(router, request.normalizedPath()))
                         .to(request.request()));
         router.errorHandler(500, Refusals::internalError);
+    }
+
+    /** Replaces the 404 with one that recognizes a proxy which kept the path prefix of the external URL. */
+    static void explainKeptPrefix(Router router, Supplier<@Nullable URI> externalUrl) {
+        router.errorHandler(404, request -> {
+            URI url = externalUrl.get();
+            String prefix = url == null ? "" : url.getRawPath();
+            boolean kept = !prefix.isEmpty() && (request.request().path() + "/").startsWith(prefix + "/");
+            (kept ? PREFIX_KEPT : NOT_FOUND).to(request.request());
+        });
     }
 
     /** A router with an error handler no longer logs what its routes throw. */

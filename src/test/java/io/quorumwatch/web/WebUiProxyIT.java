@@ -324,10 +324,10 @@ class WebUiProxyIT {
     @Test
     void explainsHowToEnableMaintenanceWrites() {
         browser.open(proxy.page("#/maintenance"));
-        browser.click("[name=start-maintenance]");
 
-        browser.awaitText("dialog", "Writes are disabled", "http.write-token-file");
-        assertThat(browser.texts("dialog input, [name=end-maintenance]")).isEmpty();
+        browser.awaitText("main", "To start one here", "http.write-token-file");
+        assertThat(browser.texts("[name=start-maintenance], [name=end-maintenance]"))
+                .isEmpty();
     }
 
     @Test

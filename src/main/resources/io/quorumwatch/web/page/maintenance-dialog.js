@@ -3,7 +3,7 @@
 
 /** @import { MaintenanceWindow } from './types.js' */
 /** @import { Write } from './write-dialog.js' */
-import { html } from './lit-html.js';
+import { html, nothing } from './lit-html.js';
 import { request } from './api.js';
 import { field, openDialog } from './write-dialog.js';
 
@@ -13,6 +13,9 @@ const PATH = 'api/v1/maintenance';
 
 /** @param {Scope[]} scopes @param {boolean} writable */
 export function startButton(scopes, writable) {
+  if (!writable) {
+    return nothing;
+  }
   const fields = html`
     <label>Scope <select id="scope">${scopes.map(({ text }, index) => html`<option value=${index}>${text}</option>`)}</select></label>
     <label>Duration, such as 30m or 2h <input id="duration" value="1h" required></label>

@@ -37,7 +37,8 @@ export function maintenancePage({ overview, maintenance: { windows, writable } }
         ${windows.length
           ? table(['Scope', 'State', 'From', 'Until', 'Reason', 'Source', 'Action'], windows.map((each) => row(each, writable, now)))
           : html`<p>No window is active or scheduled.</p>`}
-        <small>A window silences notifications. For one member, start it on the cluster's page.</small>
+        <small>A window silences notifications.
+          ${writable ? "For one member, start it on the cluster's page." : html`To start one here, set <code>http.write-token-file</code> and reload the agent.`}</small>
       </section>`,
   };
 }
