@@ -91,7 +91,9 @@ public final class Dashboard {
                 .and("name", "datasource")
                 .and("label", "Prometheus")
                 .and("type", "datasource")
-                .and("query", "prometheus");
+                .and("query", "prometheus")
+                // Without a selection, Grafana takes the first source by name instead of the default one.
+                .and("current", new Fields().and("text", "default").and("value", "default"));
     }
 
     /** Without "All", which Grafana would begin with: there may be hundreds, each with a row of its own. */
