@@ -133,13 +133,13 @@ clusters:
       # Number of voters. Default: the number of configured voting members.
       # e.g. committee-size: 3
 
-    # Overrides by condition or limit. "quorumwatch generate runbook --config FILE" lists the effective values.
-    #   leader-absent: off                                            disable (or: on)
-    #   leader-absent: 20s                                            pending period before the first severity
-    #   leader-absent: {warning: 20s, page: 90s, clear-after: 30s}    pending periods and recovery period
+    # Overrides by condition or limit. "quorumwatch generate runbook --config FILE" lists the limits and pending periods.
+    #   leader-churn: off                                             disable (or: on)
+    #   bond-missing: 20s                                             pending period before the first severity
+    #   bond-missing: {warning: 20s, page: 90s, clear-after: 30s}     pending periods and recovery period
     #   raft-lag-entries: 5                                           a numeric limit
     #thresholds: {}
-    # e.g. thresholds: {leader-absent: {warning: 20s, page: 90s}, raft-lag-entries: 10}
+    # e.g. thresholds: {bond-missing: {warning: 20s, page: 90s}, raft-lag-entries: 10}
 
     # Credentials and TLS for all members. A member can override either. Secret files are read for each new connection.
     #   basic-auth: {username: watcher, password-file: acme.password}

@@ -9,11 +9,13 @@ import io.quorumwatch.cli.agent.NativeCrypto;
 import io.quorumwatch.cli.agent.ReloadSignal;
 import io.quorumwatch.cli.agent.SystemdReadiness;
 import io.quorumwatch.cli.check.ConfigWarning;
+import io.quorumwatch.cli.check.OpenPortWarning;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ConfigFileOption;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
@@ -22,6 +24,7 @@ import io.quorumwatch.config.WebConfigLoader;
 import io.quorumwatch.profile.Profiles;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
@@ -71,10 +74,12 @@ final class RunCommand implements Callable<Integer> {
         Path path = file.path();
         Profiles profiles = Profiles.load();
         ConfigVocabulary vocabulary = Commands.vocabulary(profiles);
-        AgentConfig config = load(path, vocabulary).config();
+        Loaded loaded = load(path, vocabulary);
+        AgentConfig config = loaded.config();
 
         log.start(config.agent().id());
-        ConfigWarning.log(config);
+        ConfigWarning.log(config, loaded.mistakes());
+        OpenPortWarning.log(config.http(), loaded.web());
         NativeCrypto.installIfUseful(config);
         AgentRun run = new AgentRun();
         run.stopOnSignal(() -> {}, log::stop);
@@ -89,19 +94,20 @@ final class RunCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private record Loaded(AgentConfig config, WebConfig web) {}
+    private record Loaded(AgentConfig config, WebConfig web, List<ConfigProblem> mistakes) {}
 
     private Loaded load(Path path, ConfigVocabulary vocabulary) throws InvalidConfigException {
         watcher.reset();
-        AgentConfig config = listen.applyTo(
-                EventBusAddress.refuseStandalone(ConfigLoader.load(path, vocabulary, watcher::track), path));
+        List<ConfigProblem> mistakes = new ArrayList<>();
+        AgentConfig config = listen.applyTo(EventBusAddress.refuseStandalone(
+                ConfigLoader.load(path, vocabulary, watcher::track, mistakes::add), path));
         Path web = config.http().webConfigFile();
         if (secured && web != null && web.toFile().length() == 0) {
             throw CommandFailure.failed(web + " is empty; to turn off authentication, remove http.web-config-file");
         }
         WebConfig security = web == null ? WebConfig.OPEN : WebConfigLoader.load(web, watcher::track);
         secured = !security.equals(WebConfig.OPEN);
-        return new Loaded(config, security);
+        return new Loaded(config, security, mistakes);
     }
 
     /** A new file is taken over as a whole or not at all; a bad one changes nothing and is heard of. */
@@ -116,7 +122,7 @@ final class RunCommand implements Callable<Integer> {
                             failure instanceof TimeoutException
                                     ? "reload timed out after " + RELOAD.toSeconds() + " s"
                                     : String.valueOf(failure.getMessage())));
-            ConfigWarning.log(next.config());
+            ConfigWarning.log(next.config(), next.mistakes());
         } catch (InvalidConfigException | RuntimeException refused) {
             agent.refuseReload(String.valueOf(refused.getMessage()));
         }

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class AccessReader {
 
+    static final String EXPECTED_TLS = "settings such as ca-file indented below the key, or https:// URLs without tls";
+
     private final FilePaths files;
 
     AccessReader(FilePaths files) {
@@ -137,6 +139,9 @@ final class AccessReader {
         }
         if (metrics != null && !HttpAddress.isHttps(metrics)) {
             tls.refuse("tls is set for the HTTP URL " + OneLine.of(Urls.redact(metrics)), "an https:// URL", null);
+        }
+        if (tls.isNothing()) {
+            tls.warn("empty value", EXPECTED_TLS);
         }
         Section keys = tls.section();
         Path authority = new Pem(files).certificates(keys.find("ca-file"));

@@ -199,7 +199,11 @@ final class ClusterReader {
                 .flatMap(member -> Stream.ofNullable(member.metrics()))
                 .toList();
         if (tls != null && !pages.isEmpty() && pages.stream().noneMatch(HttpAddress::isHttps)) {
-            tls.refuse("tls is set, but all member URLs use HTTP", "at least one https:// URL", null);
+            if (tls.isNothing()) {
+                tls.refuse(AccessReader.EXPECTED_TLS);
+            } else {
+                tls.refuse("tls is set, but all member URLs use HTTP", "at least one https:// URL", null);
+            }
         }
     }
 

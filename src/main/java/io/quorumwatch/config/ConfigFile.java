@@ -3,7 +3,7 @@ package io.quorumwatch.config;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -22,18 +22,27 @@ final class ConfigFile {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(YamlText.LARGEST + 1);
             if (bytes.length <= YamlText.LARGEST) {
-                return charset(bytes)
-                        .newDecoder()
-                        .decode(ByteBuffer.wrap(bytes))
-                        .toString();
+                return decode(bytes, problems);
             }
             problems.add(0, "", "file too large", "a configuration file of at most 4 MiB", null);
-        } catch (CharacterCodingException binary) {
-            problems.add(0, "", "invalid encoding", "UTF-8 text", null);
         } catch (IOException unreadable) {
             problems.add(0, "", reason(file), "a readable file", null);
         }
         throw problems.toException();
+    }
+
+    private static String decode(byte[] bytes, Problems problems) throws InvalidConfigException {
+        CharBuffer text = CharBuffer.allocate(bytes.length);
+        boolean invalid = charset(bytes)
+                .newDecoder()
+                .decode(ByteBuffer.wrap(bytes), text, true)
+                .isError();
+        String decoded = text.flip().toString();
+        if (invalid) {
+            problems.add(decoded.split("\r\n|\r|\n", -1).length, "", "invalid encoding", "UTF-8 text", null);
+            throw problems.toException();
+        }
+        return decoded;
     }
 
     /** YAML is in UTF-8, or in UTF-16 with the mark that says so, as PowerShell redirects text to a file. */

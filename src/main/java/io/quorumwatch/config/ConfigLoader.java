@@ -19,9 +19,23 @@ public final class ConfigLoader {
     /** Also passes the file, and each file that it requires, to {@code beforeRead}, whether or not it exists. */
     public static AgentConfig load(Path file, ConfigVocabulary vocabulary, Consumer<Path> beforeRead)
             throws InvalidConfigException {
+        return load(file, vocabulary, beforeRead, warning -> {});
+    }
+
+    /** Internal: also passes on the mistakes that do not prevent loading. */
+    public static AgentConfig load(
+            Path file, ConfigVocabulary vocabulary, Consumer<Path> beforeRead, Consumer<ConfigProblem> warnings)
+            throws InvalidConfigException {
         beforeRead.accept(file);
         String text = ConfigFile.read(file, new Problems(file.toString()));
-        return parse(text, file, vocabulary, new Environment(System.getenv()), beforeRead);
+        return read(
+                text,
+                file,
+                vocabulary,
+                new Environment(System.getenv()),
+                new FilePaths(file, beforeRead),
+                false,
+                warnings);
     }
 
     /**
@@ -41,6 +55,12 @@ public final class ConfigLoader {
 
     /** Like {@link #load}, without the files that hold secrets, keys or certificates. An agent cannot run with the result. */
     public static AgentConfig loadSyntaxOnly(Path file, ConfigVocabulary vocabulary) throws InvalidConfigException {
+        return loadSyntaxOnly(file, vocabulary, warning -> {});
+    }
+
+    /** Internal: also passes on the mistakes that do not prevent loading. */
+    public static AgentConfig loadSyntaxOnly(Path file, ConfigVocabulary vocabulary, Consumer<ConfigProblem> warnings)
+            throws InvalidConfigException {
         String text = ConfigFile.read(file, new Problems(file.toString()));
         return read(
                 text,
@@ -48,7 +68,8 @@ public final class ConfigLoader {
                 vocabulary,
                 new Environment(System.getenv()),
                 new FilePaths(file, path -> {}, false),
-                false);
+                false,
+                warnings);
     }
 
     /** Internal: like {@link #load}, for an embedded agent, whose list of clusters may be empty. */
@@ -59,13 +80,20 @@ public final class ConfigLoader {
     /** Internal: like {@link #loadEmbedded}, for a text. */
     public static AgentConfig parseEmbedded(String text, Path file, ConfigVocabulary vocabulary)
             throws InvalidConfigException {
-        return read(text, file, vocabulary, new Environment(System.getenv()), new FilePaths(file, path -> {}), true);
+        return read(
+                text,
+                file,
+                vocabulary,
+                new Environment(System.getenv()),
+                new FilePaths(file, path -> {}),
+                true,
+                warning -> {});
     }
 
     static AgentConfig parse(
             String text, Path file, ConfigVocabulary vocabulary, Environment environment, Consumer<Path> beforeRead)
             throws InvalidConfigException {
-        return read(text, file, vocabulary, environment, new FilePaths(file, beforeRead), false);
+        return read(text, file, vocabulary, environment, new FilePaths(file, beforeRead), false, warning -> {});
     }
 
     private static AgentConfig read(
@@ -74,13 +102,15 @@ public final class ConfigLoader {
             ConfigVocabulary vocabulary,
             Environment environment,
             FilePaths files,
-            boolean embedded)
+            boolean embedded,
+            Consumer<ConfigProblem> warnings)
             throws InvalidConfigException {
         Problems problems = new Problems(file.toString());
         Section root = ConfigFile.parse(text, problems, environment);
         AgentConfig config =
                 new AgentReader(ProfileFiles.load(root, files, vocabulary, problems), files).read(root, embedded);
         problems.throwIfAny();
+        problems.warnings().forEach(warnings);
         return config;
     }
 }

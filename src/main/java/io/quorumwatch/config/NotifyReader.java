@@ -43,7 +43,11 @@ final class NotifyReader {
     }
 
     private @Nullable HeartbeatConfig heartbeat(@Nullable Setting setting) {
-        if (setting == null || setting.isNothing()) {
+        if (setting == null) {
+            return null;
+        }
+        if (setting.isNothing()) {
+            setting.warn("empty value, so no heartbeat is sent", "a URL, or settings indented below the key");
             return null;
         }
         EndpointSetting endpoint;
@@ -79,7 +83,13 @@ final class NotifyReader {
 
     /** A single receiver needs no list. */
     private static List<Setting> entries(@Nullable Setting setting) {
-        if (setting == null || setting.isNothing()) {
+        if (setting == null) {
+            return List.of();
+        }
+        if (setting.isNothing()) {
+            setting.warn(
+                    "empty value, so this receiver gets nothing",
+                    "its settings indented below the key, or [] for none");
             return List.of();
         }
         return setting.isList() ? setting.items() : List.of(setting);
@@ -140,7 +150,7 @@ final class NotifyReader {
         };
         Secret secret = switch (kind) {
             case WEBHOOK -> SecretSetting.inFile(keys.find("secret-file"), files);
-            case PAGERDUTY -> SecretSetting.require(keys, "routing-key", files);
+            case PAGERDUTY -> RoutingKey.require(keys, files);
             case ALERTMANAGER, SLACK, EMAIL -> null;
         };
         String severity = minSeverity(kind, keys);

@@ -2,7 +2,9 @@ package io.quorumwatch.config;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,10 +17,24 @@ final class Problems {
 
     private final String file;
     private final List<ConfigProblem> problems = new ArrayList<>();
+    private final Set<ConfigProblem> warnings = new LinkedHashSet<>();
     private int omitted;
 
     Problems(String file) {
         this.file = file;
+    }
+
+    /** Records a mistake that earlier versions accepted, and that therefore must not stop a start. */
+    void warn(int line, String key, String found, String allowed) {
+        if (warnings.size() < LIMIT) {
+            warnings.add(new ConfigProblem(file, line, key, found, allowed, null));
+        }
+    }
+
+    List<ConfigProblem> warnings() {
+        return warnings.stream()
+                .sorted(Comparator.comparingInt(ConfigProblem::line))
+                .toList();
     }
 
     void add(int line, String key, String found, String allowed, @Nullable String nearest) {

@@ -292,6 +292,11 @@ final class Setting {
                 nearest);
     }
 
+    /** Reports a mistake that does not prevent loading. The texts must not contain the value. */
+    void warn(String found, String allowed) {
+        problems.warn(line, path, found, allowed);
+    }
+
     /** After a key's colon, it turns a mapping into one text. */
     private boolean hasNoBreakSpace() {
         return node instanceof ScalarNode scalar && scalar.getValue().indexOf('\u00a0') >= 0;

@@ -55,6 +55,15 @@ final class ThresholdsReader {
             setting.refuse("on, off, a duration, or a mapping such as {warning: 20s, page: 1m}");
             return null;
         }
+        String comparison = keys.comparisons().get(key);
+        String text = setting.characters();
+        if (comparison != null && DurationText.parse(text) == null && ProfileKeys.parseThreshold(text) != null) {
+            setting.refuse(
+                    OneLine.quoted(text),
+                    "a mapping for the rule's threshold, or a duration for its pending period",
+                    "{" + comparison + ": " + text + "}");
+            return null;
+        }
         Duration hold = setting.duration(Duration.ZERO);
         return hold == null ? null : new ThresholdOverride(true, hold, null, null, null, null);
     }

@@ -36,8 +36,11 @@ record UrlSetting(Setting setting, boolean inFile) {
         }
         String name = OneLine.of(file.toString());
         try {
-            URI url = HttpAddress.parseValid(SecretText.of(FilePaths.content(file)), defaultPath);
-            if (url == null) {
+            String text = SecretText.of(FilePaths.content(file));
+            URI url = HttpAddress.parseValid(text, defaultPath);
+            if (url == null && text.matches("['\"`\\p{Pi}].*|.*['\"`\\p{Pf}]")) {
+                setting.refuse("quotes around the URL in " + name, "the URL alone", null);
+            } else if (url == null) {
                 setting.refuse(
                         "invalid URL in " + name,
                         "one http:// or https:// URL without user:password@ or #fragment",

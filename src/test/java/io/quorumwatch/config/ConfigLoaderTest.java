@@ -293,7 +293,8 @@ class ConfigLoaderTest {
 
         assertRefused(directory.resolve("missing"), "file not found");
         assertRefused(directory, "is a directory");
-        assertRefused(binary, "invalid encoding");
+        assertThatCode(() -> ConfigLoader.load(binary, new TestVocabulary()))
+                .hasMessageStartingWith(binary + ":1: invalid encoding");
         assertRefused(huge, "file too large");
     }
 

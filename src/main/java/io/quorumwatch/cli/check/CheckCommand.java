@@ -7,6 +7,7 @@ import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.cli.console.SyntaxOnlyOption;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.InvalidConfigException;
@@ -14,6 +15,7 @@ import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.config.WebConfigLoader;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
@@ -64,12 +66,14 @@ public final class CheckCommand implements Callable<Integer> {
         ConfigReport report =
                 format.isJson() ? new ConfigJson(console.out(), words) : new ConfigText(console.out(), words);
         try {
-            AgentConfig config = syntaxOnly.load(path, words);
+            List<ConfigProblem> mistakes = new ArrayList<>();
+            AgentConfig config = syntaxOnly.load(path, words, mistakes::add);
             Path webConfig = syntaxOnly.isSet() ? null : config.http().webConfigFile();
             List<DiscoveryFiles> files = syntaxOnly.isSet() ? List.of() : DiscoveryFiles.read(config);
             boolean valid = files.stream().allMatch(DiscoveryFiles::isValid);
             WebConfig web = webConfig == null ? null : WebConfigLoader.load(webConfig);
             report.understood(path, config, web, valid);
+            mistakes.stream().map(ConfigWarning::of).forEach(report::warned);
             ConfigWarning.of(config, Instant.now(), Runtime.getRuntime().maxMemory())
                     .forEach(report::warned);
             if (web != null) {

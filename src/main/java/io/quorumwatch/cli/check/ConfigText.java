@@ -128,7 +128,8 @@ record ConfigText(PrintWriter out, ConfigVocabulary vocabulary) implements Confi
         cluster.thresholds().entrySet().stream()
                 .sorted((one, other) -> one.getKey().compareTo(other.getKey()))
                 .forEach(threshold -> out.printf(
-                        "  threshold %s: %s%n", threshold.getKey(), ConfigWords.threshold(threshold.getValue())));
+                        "  threshold %s: %s%n",
+                        threshold.getKey(), ConfigWords.threshold(cluster, threshold.getKey(), threshold.getValue())));
         cluster.members().forEach(member -> member(cluster, member));
         ConfigWords.discovery(cluster.discover()).forEach(source -> out.printf("  discovery %s%n", source));
     }

@@ -2,6 +2,7 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
@@ -153,13 +154,24 @@ public record ConfigWarning(String key, String reason, String text) {
                         "no such user in basic_auth_users of http.web-config-file: " + String.join(", ", missing)));
     }
 
-    /** Logs all of the configuration. */
-    public static void log(AgentConfig config) {
-        of(config, Instant.now())
-                .forEach(warning -> LOGGER.atWarn()
-                        .addKeyValue("key", warning.key)
-                        .addKeyValue("reason", warning.reason)
-                        .addKeyValue("detail", warning.text)
-                        .log("setting_warning"));
+    static ConfigWarning of(ConfigProblem mistake) {
+        return new ConfigWarning(
+                mistake.key(),
+                "suspect_value",
+                "line " + mistake.line() + ": " + mistake.found() + "; expected " + mistake.allowed());
+    }
+
+    /** Logs the warnings of the configuration, after the mistakes that loading it found. */
+    public static void log(AgentConfig config, List<ConfigProblem> mistakes) {
+        mistakes.forEach(mistake -> of(mistake).log());
+        of(config, Instant.now()).forEach(ConfigWarning::log);
+    }
+
+    void log() {
+        LOGGER.atWarn()
+                .addKeyValue("key", key)
+                .addKeyValue("reason", reason)
+                .addKeyValue("detail", text)
+                .log("setting_warning");
     }
 }

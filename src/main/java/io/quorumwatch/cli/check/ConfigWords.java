@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.check;
 
+import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.runbook.MemberUrl;
 import io.quorumwatch.cli.console.DecimalText;
 import io.quorumwatch.config.ClusterConfig;
@@ -74,6 +75,17 @@ final class ConfigWords {
         addHold("page", override.page(), words);
         addHold("clear-after", override.clearAfter(), words);
         return words.isEmpty() ? "on" : String.join(", ", words);
+    }
+
+    /** Like {@link #threshold(ThresholdOverride)}, but a rule's threshold is in the form that the file needs. */
+    static String threshold(ClusterConfig cluster, String key, ThresholdOverride override) {
+        ThresholdRule rule = override.limit() == null
+                ? null
+                : Profiles.load().profile(cluster).catalogue().rule(key);
+        return rule == null
+                ? threshold(override)
+                : "{" + rule.comparison().operator() + ": "
+                        + threshold(override).replaceAll("(, \\S+) ", "$1: ") + "}";
     }
 
     static List<String> discovery(@Nullable DiscoverConfig discover) {

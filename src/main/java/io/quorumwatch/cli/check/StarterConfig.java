@@ -43,6 +43,8 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
 
             # Incidents are not sent anywhere until you add a receiver:
             # notify:
+            #   slack: [{url-file: slack.url}]
+            #   pagerduty: [{routing-key-file: pagerduty.key}]
             #   alertmanagers: [{url: "http://127.0.0.1:9093", absence-grace: 3m}]
             """;
 

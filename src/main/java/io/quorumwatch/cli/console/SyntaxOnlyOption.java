@@ -2,9 +2,11 @@ package io.quorumwatch.cli.console;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** Lets a command read a configuration where its secrets are absent, as in CI. */
@@ -20,6 +22,13 @@ public final class SyntaxOnlyOption {
     }
 
     public AgentConfig load(Path file, ConfigVocabulary vocabulary) throws InvalidConfigException {
-        return set ? ConfigLoader.loadSyntaxOnly(file, vocabulary) : ConfigLoader.load(file, vocabulary);
+        return load(file, vocabulary, warning -> {});
+    }
+
+    public AgentConfig load(Path file, ConfigVocabulary vocabulary, Consumer<ConfigProblem> warnings)
+            throws InvalidConfigException {
+        return set
+                ? ConfigLoader.loadSyntaxOnly(file, vocabulary, warnings)
+                : ConfigLoader.load(file, vocabulary, path -> {}, warnings);
     }
 }
