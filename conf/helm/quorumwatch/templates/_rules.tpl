@@ -48,3 +48,17 @@ Removes the alerts that no configured profile can raise. In doubt an alert stays
   {{- end -}}
 {{- end -}}
 {{- end }}
+
+{{/* The page for a dead agent comes from no series, so it has no namespace of its own for an AlertmanagerConfig to match. */}}
+{{- define "quorumwatch.labelAgentAbsent" -}}
+{{- $namespace := .root.Release.Namespace -}}
+{{- if include "quorumwatch.namespaceEnv" .root | fromYamlArray -}}
+  {{- range .groups -}}
+    {{- range .rules -}}
+      {{- if eq (toString .alert) "QuorumwatchAgentAbsent" -}}
+        {{- $_ := set . "labels" (merge (.labels | default dict) (dict "namespace" $namespace)) -}}
+      {{- end -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- end }}

@@ -5,6 +5,7 @@
 {{- include "quorumwatch.dropUnusedRules" (dict "root" . "group" (first $rules.groups)) }}
 {{- include "quorumwatch.mapSeverities" (dict "root" . "group" (first $rules.groups)) }}
 {{- end }}
+{{- include "quorumwatch.labelAgentAbsent" (dict "root" . "groups" $rules.groups) }}
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:

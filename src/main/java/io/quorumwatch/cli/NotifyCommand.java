@@ -11,10 +11,12 @@ import io.quorumwatch.cli.console.JsonLines;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.cli.console.TerminalText;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.notify.TestNotification;
 import io.quorumwatch.notify.TestNotification.Result;
+import io.quorumwatch.notify.TestNotification.Skipped;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
@@ -22,7 +24,6 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -35,7 +36,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {ExitCode.OK_HELP, NotifyCommand.FAILED_HELP, ExitCode.USAGE_HELP})
 final class NotifyCommand extends CommandGroup {
 
-    static final String FAILED_HELP = "1:A receiver failed, or none is configured";
+    static final String FAILED_HELP = "1:A receiver failed, or none is configured or matches the cluster";
 
     private final Console console;
 
@@ -53,7 +54,8 @@ final class NotifyCommand extends CommandGroup {
             @Option(
                             names = "--cluster",
                             paramLabel = "NAME",
-                            description = "Add this cluster's labels, to test routing")
+                            description =
+                                    "Notify only the receivers whose match selects this cluster, and add its labels")
                     @Nullable
                     String cluster,
             @Option(
@@ -72,13 +74,20 @@ final class NotifyCommand extends CommandGroup {
         TestNotification notification = new TestNotification(
                 config.agent().id(),
                 severity(level),
-                cluster == null ? Map.of() : labels(config, cluster),
+                cluster == null ? null : find(config, cluster),
                 new SystemClock());
         Vertx vertx = CommandVertx.create();
         try {
             List<Result> results =
                     notification.send(vertx, config.notification()).await();
             results.forEach(format.isJson() ? this::printJson : this::printText);
+            List<Skipped> skipped = notification.skipped(config.notification());
+            skipped.forEach(each -> printSkipped(each, format));
+            if (cluster != null
+                    && skipped.size() == config.notification().receivers().size()) {
+                throw CommandFailure.failed(
+                        "no receiver matches the cluster " + cluster + ", so its alerts reach nobody");
+            }
             return results.stream().allMatch(result -> result.error() == null) ? ExitCode.OK : ExitCode.FAILED;
         } finally {
             vertx.close().await();
@@ -92,13 +101,11 @@ final class NotifyCommand extends CommandGroup {
                 .orElseThrow(() -> CommandFailure.usage("--severity must be info, warning, page or critical"));
     }
 
-    private static Map<String, String> labels(AgentConfig config, String name) {
+    private static ClusterConfig find(AgentConfig config, String name) {
         return config.clusters().stream()
                 .filter(cluster -> cluster.name().equals(name))
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.usage("the configuration has no cluster named " + name))
-                .options()
-                .labels();
+                .orElseThrow(() -> CommandFailure.usage("the configuration has no cluster named " + name));
     }
 
     private void printText(Result result) {
@@ -107,6 +114,21 @@ final class NotifyCommand extends CommandGroup {
                 ? success + describe(result.clockOffset())
                 : "failed: " + TerminalText.escape(result.error());
         console.out().printf("%-12s  %s  %s%n", result.kind().key(), result.receiver(), outcome);
+    }
+
+    private void printSkipped(Skipped skipped, OutputFormat format) {
+        if (format.isJson()) {
+            new JsonLines(console.out())
+                    .write(JsonLines.line(skipped.kind().key())
+                            .put("receiver", skipped.receiver())
+                            .put("ok", true)
+                            .put("skipped", true));
+        } else {
+            console.out()
+                    .printf(
+                            "%-12s  %s  skipped: its match excludes the cluster%n",
+                            skipped.kind().key(), skipped.receiver());
+        }
     }
 
     private static String describe(Duration clockOffset) {

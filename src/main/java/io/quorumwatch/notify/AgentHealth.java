@@ -17,6 +17,11 @@ public interface AgentHealth {
         return false;
     }
 
+    /** Whether the latest scrape of every member began after this time. False if this agent does not scrape the cluster. */
+    default boolean wasScrapedSince(String cluster, Instant time) {
+        return false;
+    }
+
     /** Whether this agent's own scrapes show the condition now. Stored state never does. */
     default boolean confirms(String cluster, Topic condition) {
         return false;

@@ -10,6 +10,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Decides from the agent's snapshots whether scraping and evaluation are running. Failed scrapes count: an outage is not the agent's. */
@@ -32,14 +33,22 @@ public final class MonitoringCheck {
                 && clusters.stream().allMatch(each -> isScraped(each, limit.minus(each.freshFor())));
     }
 
+    /** Whether the latest scrape of every member began after this time. */
+    public static boolean wasScrapedSince(ClusterSnapshot cluster, Instant time) {
+        return allLatestScrapes(cluster, latest -> latest.askedAt().isAfter(time));
+    }
+
     /** Whether the latest scrape of every member began after this time, and failed. */
     public static boolean haveScrapesFailedSince(ClusterSnapshot cluster, Instant time) {
+        return allLatestScrapes(
+                cluster, latest -> latest.failure() != null && latest.askedAt().isAfter(time));
+    }
+
+    private static boolean allLatestScrapes(ClusterSnapshot cluster, Predicate<MemberReading> test) {
         return !cluster.members().isEmpty()
                 && cluster.members().values().stream().allMatch(member -> {
                     MemberReading latest = member.last();
-                    return latest != null
-                            && latest.failure() != null
-                            && latest.askedAt().isAfter(time);
+                    return latest != null && test.test(latest);
                 });
     }
 

@@ -89,8 +89,9 @@ public record Receiver(
         return minSeverity().compareTo(Severity.PAGE) <= 0 || minSeverity() == other.minSeverity();
     }
 
+    /** Whether a warning reaches a person through it. */
     boolean takesWarnings() {
-        return !minSeverity().pages();
+        return role() != ReceiverRole.PROGRAM && !minSeverity().pages();
     }
 
     NewsRule newsRule() {

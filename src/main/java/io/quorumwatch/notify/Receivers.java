@@ -212,10 +212,13 @@ final class Receivers {
         }
     }
 
+    /** A receiver that has rejected a message counts until it accepts one, even while there is nothing to send. */
     private void reportFailures() {
         SortedMap<String, String> reasons = new TreeMap<>();
-        senders.forEach(
-                (receiver, sender) -> reasons.compute(name(receiver), (name, none) -> failure(receiver, sender)));
+        senders.forEach((receiver, sender) -> {
+            String failure = sender.failure();
+            reasons.compute(name(receiver), (name, none) -> failure == null ? sender.lastRejection() : failure);
+        });
         if (heartbeat != null && heartbeat.failure() != null) {
             reasons.put(Heartbeat.NAME, heartbeat.failure());
         }

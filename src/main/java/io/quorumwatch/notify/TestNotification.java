@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
@@ -7,6 +8,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.time.AgentClock;
@@ -18,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A synthetic incident for testing receivers. It has its own cluster name, so it cannot resolve or inhibit a real alert. */
@@ -37,12 +40,20 @@ public final class TestNotification {
     public record Result(
             Kind kind, String receiver, @Nullable String error, boolean confirms, Duration clockOffset) {}
 
+    /** A receiver whose {@code match} excludes the cluster. */
+    public record Skipped(Kind kind, String receiver) {}
+
+    private final @Nullable ClusterConfig routedAs;
     private final ClusterContext context;
     private final Alert alert;
     private final String agentId;
     private final AgentClock clock;
 
-    public TestNotification(String agentId, Severity severity, Map<String, String> labels, AgentClock clock) {
+    /** With a cluster, it has that cluster's labels, and reaches only the receivers of its alerts. */
+    public TestNotification(String agentId, Severity severity, @Nullable ClusterConfig cluster, AgentClock clock) {
+        routedAs = cluster;
+        Map<String, String> labels =
+                cluster == null ? Map.of() : cluster.options().labels();
         this.clock = clock;
         this.agentId = agentId;
         context = ClusterContext.of(CLUSTER, CLUSTER, null, null, null).withLabels(labels);
@@ -69,14 +80,34 @@ public final class TestNotification {
         alert = Alert.assumed(context, Channel.ON_CALL, incident, now).withEpisodeLabel(true);
     }
 
-    /** Tries every receiver and the heartbeat once, in parallel and regardless of its minimum severity. */
+    /** Returns the receivers that {@link #send} leaves out. */
+    public List<Skipped> skipped(NotifySettings settings) {
+        return ReceiverNames.of(settings).entrySet().stream()
+                .filter(each -> !reaches(each.getKey(), settings))
+                .map(each -> new Skipped(each.getKey().kind(), each.getValue()))
+                .toList();
+    }
+
+    private boolean reaches(Receiver receiver, NotifySettings settings) {
+        ClusterConfig cluster = routedAs;
+        return cluster == null
+                || Stream.of(Audience.values())
+                        .anyMatch(audience -> receiver.routes(
+                                cluster.name(),
+                                settings.labels().with(cluster.options().labels()),
+                                audience));
+    }
+
+    /** Tries every matching receiver and the heartbeat once, in parallel and regardless of its minimum severity. */
     public Future<List<Result>> send(Vertx vertx, NotifySettings settings) {
         return OnContext.run(vertx.getOrCreateContext(), () -> {
             ReceiverClient client = new ReceiverClient(vertx, clock);
             List<Future<Result>> results = new ArrayList<>();
-            ReceiverNames.of(settings)
-                    .forEach((receiver, name) -> results.add(
-                            result(receiver, name, sendTo(client, receiver, alert.withShared(settings.labels())))));
+            ReceiverNames.of(settings).forEach((receiver, name) -> {
+                if (reaches(receiver, settings)) {
+                    results.add(result(receiver, name, sendTo(client, receiver, alert.withShared(settings.labels()))));
+                }
+            });
             HeartbeatConfig heartbeat = settings.heartbeat();
             if (heartbeat != null) {
                 results.add(result(

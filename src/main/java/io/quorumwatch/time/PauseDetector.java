@@ -30,7 +30,7 @@ public final class PauseDetector {
     public static final Duration SETTLE = Duration.ofSeconds(3);
 
     /** After a pause of this length, what the agent saw before is too old to continue from, however often it pauses. */
-    static final Duration LONG_PAUSE = Duration.ofSeconds(15);
+    public static final Duration LONG_PAUSE = Duration.ofSeconds(15);
 
     private static final long JUMP_MILLIS = JUMP.toMillis();
 

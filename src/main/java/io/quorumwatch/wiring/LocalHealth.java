@@ -37,6 +37,12 @@ record LocalHealth(
     }
 
     @Override
+    public boolean wasScrapedSince(String cluster, Instant time) {
+        ClusterSnapshot snapshot = clusters.cluster(cluster);
+        return snapshot != null && MonitoringCheck.wasScrapedSince(snapshot, time);
+    }
+
+    @Override
     public boolean confirms(String cluster, Topic condition) {
         ClusterSnapshot snapshot = clusters.cluster(cluster);
         return snapshot != null && MonitoringCheck.confirms(snapshot, condition);

@@ -127,6 +127,33 @@ class NotifyCommandVertxTest {
     }
 
     @Test
+    void aClustersTestReachesOnlyTheReceiversThatMatchIt() throws IOException {
+        String others = "{url: 'http://MOCK/web', match: {labels: {team: web}}}";
+        String receivers = "labels: {site: eu}, webhooks: [" + others
+                + ", {url: 'http://MOCK/name', match: {cluster: kv}, min-severity: critical},"
+                + " {url: 'http://MOCK/labels', match: {labels: {team: storage, site: eu}}}]";
+
+        Ended ended = run("notify test --cluster kv --severity page", receivers);
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.outLines())
+                .filteredOn(line -> line.contains("skipped"))
+                .hasSize(1);
+        assertThat(mock.requests()).extracting(MockReceiver.Request::uri).containsOnly("/name", "/labels");
+        assertThat(mock.requests())
+                .allMatch(request -> request.json().getString("watched").equals("quorumwatch-test"));
+
+        Ended unmatched = run("notify test --cluster kv --format json", "webhooks: [" + others + "]");
+        assertThat(unmatched.code()).isEqualTo(1);
+        assertThat(unmatched.out()).contains("\"skipped\":true");
+        assertThat(unmatched.out() + unmatched.err()).contains("no receiver matches the cluster kv");
+        assertThat(mock.requests()).noneMatch(request -> request.uri().equals("/web"));
+
+        assertDelivers(receivers);
+        assertThat(mock.requests()).extracting(MockReceiver.Request::uri).contains("/web");
+    }
+
+    @Test
     void triesEveryReceiverWithTheClustersLabels() throws IOException {
         String receivers =
                 "alertmanagers: ['http://u:s3cr3t@MOCK/am?key=s3cr3t'], webhooks: ['http://MOCK/hook'], slack: 'http://MOCK/slack/s3cr3t',"

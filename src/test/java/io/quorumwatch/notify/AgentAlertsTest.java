@@ -219,6 +219,51 @@ class AgentAlertsTest {
         assertThat(world.pagerDuty.news()).containsExactly("kv page", "agent page");
     }
 
+    @Test
+    void aRevokedChatShowsAsFailingUntilItAcceptsAMessage() {
+        world.configure(world.slack.config(), world.pagerDuty.config());
+        useHeartbeat();
+        missAWarningInChat();
+
+        assertThat(world.agent().failing).containsOnlyKeys("slack.test");
+        assertThat(heartbeatsIn(300)).isEqualTo(5);
+
+        world.slack.mode = Mode.WORKS;
+        world.fire("kv", OUTAGE);
+        world.advance(5);
+        assertThat(world.agent().failing).isEmpty();
+        assertThat(world.pagerDuty.news()).containsExactly("kv page");
+    }
+
+    @Test
+    void aReloadClearsTheFailureOfARevokedChat() {
+        world.configure(world.slack.config(), world.pagerDuty.config());
+        missAWarningInChat();
+
+        world.configure(world.slack.config(), world.pagerDuty.config());
+
+        assertThat(world.agent().failing).isEmpty();
+    }
+
+    private void missAWarningInChat() {
+        world.slack.mode = Mode.REVOKED;
+        world.fire("kv", Trouble.firing("certificate-expiring", Severity.WARNING));
+        world.advance(60);
+        world.recover("kv");
+        world.advance(300);
+    }
+
+    @Test
+    void anAuditWebhookDoesNotKeepTheHeartbeatOfARevokedChatGoing() {
+        world.configure(world.slack.config(), world.pagerDuty.config(), world.webhook.config());
+        world.slack.mode = Mode.REVOKED;
+        useHeartbeat();
+        world.fire("kv", Trouble.firing("certificate-expiring", Severity.WARNING));
+        world.advance(15);
+
+        assertThat(heartbeatsIn(300)).isZero();
+    }
+
     /** Configures no pager, which would cover the mails. */
     private void useMail(DeliveryFailure failure, String... failing) throws InvalidConfigException {
         Stream<ReceiverConfig> recipients =

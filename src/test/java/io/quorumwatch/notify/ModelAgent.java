@@ -55,6 +55,8 @@ final class ModelAgent implements LocalMonitor {
         notifier.servesLocally = this::serves;
         notifier.scrapesFailedSince = (cluster, time) ->
                 watches.containsKey(cluster) && watches.get(cluster).isUnseenAfter(time);
+        notifier.scrapedSince = (cluster, time) ->
+                watches.containsKey(cluster) && watches.get(cluster).isScrapedAfter(time);
         notifier.confirms = (cluster, condition) ->
                 watches.containsKey(cluster) && watches.get(cluster).shows(condition);
         kill();

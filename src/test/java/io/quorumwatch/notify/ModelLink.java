@@ -41,6 +41,9 @@ final class ModelLink {
     /** Whether the agent resolves a key before its first trigger, as 0.8.0 does. */
     boolean resetsKeys;
 
+    /** How many requests to each receiver have failed. */
+    final Map<ModelReceiver, Integer> failures = new HashMap<>();
+
     private final Simulation world;
     private final SimulatedAgent agent;
     private final Set<String> knownKeys = new HashSet<>();
@@ -112,20 +115,25 @@ final class ModelLink {
         return probe(destination).map(connected -> world.receiver(destination).response());
     }
 
-    Future<String> listAlerts(Destination destination) {
+    Future<String> listAlerts(Destination destination, Duration timeout) {
         ModelReceiver receiver = world.receiver(destination);
         return destination.url().getHost().equals(DEAD_HOST)
                 ? Future.failedFuture(unreachable())
-                : exchange(receiver, receiver::listAlerts);
+                : exchange(receiver, timeout.toMillis(), receiver::listAlerts);
     }
 
     private <T> Future<T> exchange(ModelReceiver receiver, Supplier<Future<T>> request) {
+        return exchange(receiver, TIMEOUT_MILLIS, request);
+    }
+
+    private <T> Future<T> exchange(ModelReceiver receiver, long timeoutMillis, Supplier<Future<T>> request) {
         Promise<T> promise = Promise.promise();
+        promise.future().onFailure(failure -> failures.merge(receiver, 1, Integer::sum));
         if (cut || resetsConnection.test(receiver)) {
             if (!cut) {
                 respondedAgainAt.put(receiver, Instant.MAX);
             }
-            var unused = agent.after(cut ? TIMEOUT_MILLIS : USUAL_MILLIS, () -> promise.fail(unreachable()));
+            var unused = agent.after(cut ? timeoutMillis : USUAL_MILLIS, () -> promise.fail(unreachable()));
             return promise.future();
         }
         Latency drawn = latency.get();
@@ -135,12 +143,15 @@ final class ModelLink {
         } else {
             var unused = world.time.after(drawn.requestMillis(), () -> response.handle(request.get()));
         }
-        var unused = agent.after(Math.min(drawn.roundTripMillis(), TIMEOUT_MILLIS), () -> {
-            if (drawn.roundTripMillis() < TIMEOUT_MILLIS) {
+        var unused = agent.after(Math.min(drawn.roundTripMillis(), timeoutMillis), () -> {
+            if (drawn.roundTripMillis() < timeoutMillis) {
                 respondedAgainAt.replace(receiver, Instant.MAX, world.time.wall());
                 promise.handle(response.future());
             } else {
-                respondedAgainAt.put(receiver, Instant.MAX);
+                // A lookup that is given up early does not make the receiver a failing one.
+                if (timeoutMillis == TIMEOUT_MILLIS) {
+                    respondedAgainAt.put(receiver, Instant.MAX);
+                }
                 promise.fail(new DeliveryFailure("no response", Scope.UNCERTAIN, Duration.ZERO));
             }
         });

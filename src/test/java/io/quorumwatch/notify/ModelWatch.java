@@ -192,6 +192,10 @@ final class ModelWatch {
         return incident;
     }
 
+    boolean isScrapedAfter(Instant time) {
+        return scrapedAt != null && scrapedAt.isAfter(time);
+    }
+
     boolean isUnseenAfter(Instant time) {
         return sight == Sight.UNSEEN && scrapedAt.isAfter(time);
     }

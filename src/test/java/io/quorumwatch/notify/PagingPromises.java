@@ -75,7 +75,7 @@ final class PagingPromises {
 
     /**
      * A receiver's lasting failure stops the heartbeat, or reaches a receiver that takes warnings, or pages once a page is missed. Call it
-     * when the dead receiver has missed a message. Only an agent that has none of these means may stay silent.
+     * when the dead receiver has missed a message. The report must name it. Only an agent that has none of these means may stay silent.
      */
     void checkFailureReported(boolean pageMissed) {
         boolean hasHeartbeat = receivers.settings().heartbeat() != null;
@@ -85,9 +85,14 @@ final class PagingPromises {
         List<ModelReceiver> listening = world.working().stream()
                 .filter(each -> pageMissed || each.takesWarnings())
                 .toList();
-        boolean notified = listening.stream()
+        List<String> reports = listening.stream()
                 .flatMap(each -> each.messages.stream())
-                .anyMatch(each -> each.cluster().equals(ClusterConfig.AGENT) && each.severity() != null);
+                .filter(each -> each.cluster().equals(ClusterConfig.AGENT) && each.severity() != null)
+                .map(each -> each.json().encode())
+                .toList();
+        boolean notified = world.dead.stream()
+                .map(each -> Receiver.server(each.config().url()))
+                .allMatch(name -> reports.stream().anyMatch(report -> report.contains(name)));
         check(
                 world.dead.isEmpty() || stopped || notified || (!hasHeartbeat && listening.isEmpty()),
                 ClusterConfig.AGENT,

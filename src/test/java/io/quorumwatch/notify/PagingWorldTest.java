@@ -41,6 +41,9 @@ class PagingWorldTest {
 
     private static final int REPEAT_SECONDS = 300;
 
+    /** Alertmanager gets a resolution again each minute, this often. */
+    private static final int RESOLUTION_REPEATS = 5;
+
     /** Seed 55 draws a fleet with more than 20 clusters. The others are regressions. */
     private static final int[] FURTHER_SEEDS = {55, 158, 166};
 
@@ -189,6 +192,7 @@ class PagingWorldTest {
         lastingOutage(world.clusters, Disturbance.NONE);
         Instant repairedAt = world.now();
         world.repair();
+        int earlierFailures = failuresBeside(agent);
         boolean blind = random.nextBoolean();
         if (blind) {
             world.blind(List.of(agent));
@@ -203,15 +207,26 @@ class PagingWorldTest {
             agent.start();
         }
         world.run(2 * settlingSeconds());
+        // After a failed request, an agent repeats its resolution without knowing that the blind one has reopened the
+        // alert.
+        int blindRepeats = blind
+                ? Math.min(failuresBeside(agent) - earlierFailures, RESOLUTION_REPEATS * (world.agents.size() - 1))
+                : 0;
         for (String cluster : world.clusters) {
             // The blind agent reopens the alert after each other agent's resolution.
             int maxWakeUps = blind ? world.agents.size() - 1 : 0;
             promises.checkWakeUps(world.simulation.pagerDuty, cluster, repairedAt, maxWakeUps);
-            if (!blind || !world.hasPoorLinksToAlertmanager()) {
-                promises.checkWakeUps(world.simulation.alertmanager, cluster, repairedAt, maxWakeUps);
-            }
+            promises.checkWakeUps(world.simulation.alertmanager, cluster, repairedAt, maxWakeUps + blindRepeats);
             promises.checkResolved(cluster);
         }
+    }
+
+    /** How many requests of the other agents to Alertmanager have failed. */
+    private int failuresBeside(ModelAgent agent) {
+        return world.agents.stream()
+                .filter(each -> !each.equals(agent))
+                .mapToInt(each -> each.notifier.link.failures.getOrDefault(world.simulation.alertmanager, 0))
+                .sum();
     }
 
     private void silencePages() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.notify.ModelLink.Latency;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -129,6 +130,113 @@ class ReturningAgentTest {
         world.advance(60);
 
         assertThat(alertmanager.open()).isEmpty();
+    }
+
+    private void pauseFor(int seconds) {
+        world.agent().paused = true;
+        world.advance(seconds);
+        world.agent().paused = false;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {70, 300})
+    void afterALongPauseOnlyANewScrapeConfirmsAnAcceptedAlert(int seconds) {
+        page();
+        world.agent().scrapedSince = (cluster, time) -> false;
+        pauseFor(seconds);
+        world.advance(20);
+        assertThat(alertmanager.news()).isEmpty();
+
+        world.agent().scrapedSince = (cluster, time) -> true;
+        world.advance(2);
+        assertThat(alertmanager.news()).containsExactly("kv page");
+    }
+
+    @Test
+    void anOutageThatEndedInAPauseDoesNotPageAgain() {
+        page();
+        world.agent().confirms = (cluster, condition) -> false;
+        pauseFor(300);
+        world.advance(15);
+        world.recover("kv");
+        world.advance(120);
+
+        assertThat(alertmanager.news()).containsOnly("kv resolved");
+    }
+
+    @Test
+    void furtherPausesDoNotExtendTheHold() {
+        page();
+        world.agent().confirms = (cluster, condition) -> false;
+        pauseFor(300);
+        for (int pause = 0; pause < 3; pause++) {
+            world.advance(1);
+            pauseFor(16);
+        }
+        world.advance(1);
+
+        assertThat(alertmanager.news()).containsExactly("kv page");
+    }
+
+    @Test
+    void shortPausesHoldNothing() {
+        page();
+        world.agent().confirms = (cluster, condition) -> false;
+        for (int pause = 0; pause < 5; pause++) {
+            pauseFor(12);
+            world.advance(1);
+        }
+
+        assertThat(alertmanager.news()).containsExactly("kv page");
+    }
+
+    @Test
+    void aPauseHoldsNoUndeliveredPage() {
+        alertmanager.mode = Mode.DOWN;
+        page();
+        world.agent().confirms = (cluster, condition) -> false;
+        pauseFor(60);
+        alertmanager.mode = Mode.WORKS;
+        world.advance(2);
+
+        assertThat(alertmanager.news()).contains("kv page");
+    }
+
+    @Test
+    void anEndIsNotDatedInTheFutureAfterTheClockStepsBack() {
+        page();
+        world.recover("kv");
+        world.advance(20);
+        world.agent().clockOffset = Duration.ofMinutes(-10);
+        int before = alertmanager.messages.size();
+
+        world.fire("kv", Trouble.WARNING);
+        world.advance(200);
+
+        assertThat(alertmanager.messages.subList(before, alertmanager.messages.size()))
+                .filteredOn(each -> !each.json().getJsonObject("annotations").containsKey("unresolved"))
+                .isNotEmpty()
+                .allSatisfy(end -> assertThat(end.json().getInstant("endsAt"))
+                        .isBefore(end.at().minus(Duration.ofMinutes(10))));
+    }
+
+    @Test
+    void aPageWaitsAtMostTwoSecondsForALookup() {
+        page();
+        world.recover("kv");
+        world.advance(20);
+        AtomicInteger lookups = new AtomicInteger();
+        world.agent().link.latency =
+                () -> new Latency(0, lookups.getAndIncrement() == 0 ? 9_000 : ModelLink.USUAL_MILLIS);
+        while (lookups.get() == 0) {
+            world.advance(1);
+        }
+        alertmanager.skipNews();
+
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(3);
+
+        assertThat(alertmanager.news()).contains("kv page");
     }
 
     @Test

@@ -49,6 +49,7 @@ final class SimulatedAgent
 
     Predicate<String> servesLocally = cluster -> true;
     BiPredicate<String, Instant> scrapesFailedSince = (cluster, time) -> false;
+    BiPredicate<String, Instant> scrapedSince = (cluster, time) -> wall().isAfter(time);
     BiPredicate<String, Topic> confirms = this::isInOpenIncident;
     Instant heartbeatAt = Instant.MIN;
     ErrorBarrier barrier = ErrorBarrier.NONE;
@@ -206,8 +207,8 @@ final class SimulatedAgent
     }
 
     @Override
-    public Future<String> get(Destination destination, String parameter, int maxBytes) {
-        return link.listAlerts(destination);
+    public Future<String> get(Destination destination, String parameter, int maxBytes, Duration timeout) {
+        return link.listAlerts(destination, timeout);
     }
 
     @Override
@@ -325,6 +326,11 @@ final class SimulatedAgent
     @Override
     public boolean haveScrapesFailedSince(String cluster, Instant time) {
         return scrapesFailedSince.test(cluster, time);
+    }
+
+    @Override
+    public boolean wasScrapedSince(String cluster, Instant time) {
+        return scrapedSince.test(cluster, time);
     }
 
     @Override

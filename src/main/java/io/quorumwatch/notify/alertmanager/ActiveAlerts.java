@@ -9,11 +9,14 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The alerts of all agents that fire at one Alertmanager, including silenced and inhibited ones. */
 record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
@@ -21,12 +24,23 @@ record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
     /** Enough for several hundred alerts. */
     private static final int MAX_BYTES = 2 << 20;
 
+    /** A page that comes during the lookup waits for it. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Logger logger = LoggerFactory.getLogger(ActiveAlerts.class);
+
     private static final String FILTER =
             "filter=" + URLEncoder.encode("alertname=\"" + AlertText.ALERT_NAME + "\"", StandardCharsets.UTF_8);
 
     /** Fails unless Alertmanager responds with the whole list. */
     static Future<ActiveAlerts> read(Transport transport, Destination destination) {
-        return transport.get(destination, FILTER, MAX_BYTES).map(ActiveAlerts::parse);
+        return transport
+                .get(destination, FILTER, MAX_BYTES, TIMEOUT)
+                .onFailure(failure -> logger.atInfo()
+                        .addKeyValue("receiver", destination.receiver().server())
+                        .addKeyValue("error", failure.getMessage())
+                        .log("alertmanager_lookup_failed"))
+                .map(ActiveAlerts::parse);
     }
 
     private static ActiveAlerts parse(String body) {

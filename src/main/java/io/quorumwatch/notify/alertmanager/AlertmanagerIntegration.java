@@ -43,12 +43,15 @@ public final class AlertmanagerIntegration implements Integration {
 
     /**
      * The offset may be a proxy's and not Alertmanager's, so the times must be right by either clock: a firing alert ends by the later one,
-     * and a resolved alert by the earlier one.
+     * and a resolved alert by the earlier one. After a step back of the clock, an end at its recorded time would be in the future, and so
+     * reopen the alert.
      */
     public String render(Alert alert, ClusterContext context, Instant now, Duration clockOffset) {
         Incident content = alert.content();
         Duration toEarlier = clockOffset.isNegative() ? clockOffset : Duration.ZERO;
-        Instant endsAt = alert.resolved() ? content.at().plus(toEarlier).minus(END_MARGIN) : expiry(now, clockOffset);
+        Instant endsAt = alert.resolved()
+                ? Instants.earlier(content.at(), now).plus(toEarlier).minus(END_MARGIN)
+                : expiry(now, clockOffset);
         Map<String, String> annotations = AlertText.annotations(alert, context);
         if (AlertSuccession.reportsRecovery(alert) && content.resolution() != Resolution.REMOVED) {
             addRecovery(annotations, content);

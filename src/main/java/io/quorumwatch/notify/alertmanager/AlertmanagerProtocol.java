@@ -193,6 +193,11 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         restored.add(delivery, limitNanos);
     }
 
+    @Override
+    public void tick() {
+        restored.holdAfterLongPause();
+    }
+
     /**
      * Independent agents share their labels, so what one repeats can overwrite what the other has sent since. Neither a new page nor a retry
      * waits for the list. Without it, everything is sent: a needless page is better than a lost page or resolution.

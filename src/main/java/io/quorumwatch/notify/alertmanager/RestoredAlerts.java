@@ -7,14 +7,17 @@ import io.quorumwatch.notify.AlertTable;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryContext;
 import io.quorumwatch.notify.Outages;
+import io.quorumwatch.time.PauseDetector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the alerts that Alertmanager accepted before a restart, until a scrape confirms their fault. An independent agent may have ended
- * them meanwhile, and sending them again would page for a fault that is over. An alert that still fires is sent before it expires.
+ * Holds the alerts that Alertmanager accepted before a restart or a long pause, until a scrape confirms their fault. They may have
+ * expired meanwhile, or an independent agent may have ended them, and sending them again would page for a fault that is over. An alert that
+ * still fires is sent before it expires.
  */
 final class RestoredAlerts {
 
@@ -26,25 +29,54 @@ final class RestoredAlerts {
      *
      * @param otherNanos the end of a hold that the alert has for another reason
      * @param limitNanos the end of this one, unless the alert would expire first
+     * @param scrapedAfter only scrapes that begin after this can confirm the alert; null after a restart, where all are new
      */
-    private record Hold(long otherNanos, long limitNanos) {}
+    private record Hold(
+            long otherNanos, long limitNanos, @Nullable Instant scrapedAfter) {}
 
+    /** A hold stays here after its limit until the alert is sent, so that a further pause cannot renew it. */
     private final Map<Delivery, Hold> holds = new HashMap<>();
+
     private final AlertTable table;
     private final DeliveryContext shared;
+    private Instant ranAt;
+    private long ranNanos;
 
     RestoredAlerts(AlertTable table, DeliveryContext shared) {
         this.table = table;
         this.shared = shared;
+        ranAt = shared.clock().wall();
+        ranNanos = shared.nanos();
+    }
+
+    void add(Delivery delivery, long limitNanos) {
+        hold(delivery, limitNanos, null);
+    }
+
+    /** Call at least once a second. The wall clock counts too, because the monotonic one stands still while the host sleeps. */
+    void holdAfterLongPause() {
+        Instant now = shared.clock().wall();
+        boolean paused = shared.nanos() - ranNanos >= PauseDetector.LONG_PAUSE.toNanos()
+                || !now.isBefore(ranAt.plus(PauseDetector.LONG_PAUSE));
+        ranAt = now;
+        ranNanos = shared.nanos();
+        if (paused) {
+            // The rules evaluate nothing until the agent has settled.
+            Instant settled = now.plus(PauseDetector.SETTLE);
+            holds.replaceAll((delivery, hold) -> new Hold(hold.otherNanos(), hold.limitNanos(), settled));
+            table.all().stream()
+                    .filter(each -> !each.alert().resolved() && !holds.containsKey(each))
+                    .forEach(each -> hold(each, ranNanos + Delivery.REEVALUATION.toNanos(), settled));
+        }
     }
 
     /** No scrape can confirm the agent's own alert, and no other agent has it. */
-    void add(Delivery delivery, long limitNanos) {
+    private void hold(Delivery delivery, long limitNanos, @Nullable Instant scrapedAfter) {
         Instant expiry = delivery.expiresAt();
         if (expiry == null || delivery.alert().cluster().equals(ClusterConfig.AGENT)) {
             return;
         }
-        holds.put(delivery, new Hold(delivery.heldUntilNanos(), limitNanos));
+        holds.put(delivery, new Hold(delivery.heldUntilNanos(), limitNanos, scrapedAfter));
         delivery.holdUntil(
                 Math.min(limitNanos, shared.nanos() + longestHold(expiry).toNanos()));
     }
@@ -64,6 +96,7 @@ final class RestoredAlerts {
 
     /** Ends the holds that are over. An alert that has got other labels or another destination is new to Alertmanager. */
     void release() {
+        holdAfterLongPause();
         holds.entrySet().removeIf(each -> {
             Delivery delivery = each.getKey();
             Hold hold = each.getValue();
@@ -71,15 +104,18 @@ final class RestoredAlerts {
                 delivery.holdUntil(Math.min(delivery.heldUntilNanos(), hold.otherNanos()));
                 return true;
             }
-            if (isConfirmed(delivery.alert())) {
+            if (isConfirmed(delivery.alert(), hold.scrapedAfter())) {
                 delivery.holdUntil(0);
                 return true;
             }
-            return !table.contains(delivery) || shared.nanos() >= hold.limitNanos();
+            return !table.contains(delivery);
         });
     }
 
-    private boolean isConfirmed(Alert alert) {
+    private boolean isConfirmed(Alert alert, @Nullable Instant scrapedAfter) {
+        if (scrapedAfter != null && !shared.health().wasScrapedSince(alert.cluster(), scrapedAfter)) {
+            return false;
+        }
         return alert.content().conditions().stream()
                 .filter(each -> alert.outage()
                         ? Outages.isOutage(each)
@@ -90,7 +126,8 @@ final class RestoredAlerts {
 
     /** Whether no scrape has confirmed it, so that only its expiry can make it due. */
     boolean isUnconfirmed(Delivery delivery) {
-        return holds.containsKey(delivery);
+        Hold hold = holds.get(delivery);
+        return hold != null && shared.nanos() < hold.limitNanos();
     }
 
     /** An alert that has already ended at Alertmanager cannot expire, so it waits for the whole limit. */

@@ -179,13 +179,18 @@ class HelmChartIT {
         String manifests = tools.template(
                 "single",
                 mode,
-                "--set=env[0].name=A,env[0].value=a" + (value == null ? "" : ",namespaceLabel=" + value));
+                "--set=prometheusRule.enabled=true,env[0].name=A,env[0].value=a"
+                        + (value == null ? "" : ",namespaceLabel=" + value));
         JsonNode env = container(manifests).path("env");
 
         assertThat(env.valueStream()
                         .map(each -> each.path("name").asText() + "="
                                 + each.path("value").asText()))
                 .isEqualTo(namespace == null ? List.of("A=a") : List.of("QUORUMWATCH_NAMESPACE=" + namespace, "A=a"));
+        assertThat(KubeTools.find(manifests, "PrometheusRule").path("spec").findParents("alert"))
+                .filteredOn(rule -> rule.path("alert").asText().equals("QuorumwatchAgentAbsent"))
+                .extracting(rule -> rule.at("/labels/namespace").textValue())
+                .containsExactly(namespace);
     }
 
     @ParameterizedTest
