@@ -36,6 +36,9 @@ record RestartSuccession(
     /** The leader's attribute with the comma-separated identities of the followers that it waits for, and would not replace. */
     private static final String AWAITED_FOLLOWERS = "awaited-followers";
 
+    /** The value of that attribute while the leader replaces any follower that it loses. */
+    private static final String NO_FOLLOWER = "-";
+
     /** The explanation may contain terminology placeholders, and {@code {member}} for the member to be restarted. */
     record Obstacle(Reason reason, List<ObservedMember> members, String explanation) {}
 
@@ -49,12 +52,25 @@ record RestartSuccession(
 
     /** A follower that no longer confirms commits has stopped them already, and may need the restart. */
     private Optional<Obstacle> checkAwaited(ObservedMember leader) {
-        boolean awaited = Stream.ofNullable(leader.status().attributes().get(AWAITED_FOLLOWERS))
+        List<String> awaited = Stream.ofNullable(leader.status().attributes().get(AWAITED_FOLLOWERS))
                 .flatMap(names -> Stream.of(names.split(",", -1)))
-                .anyMatch(name -> name.equalsIgnoreCase(target.identity()));
-        if (!awaited
+                .filter(name -> !name.isEmpty() && !name.equals(NO_FOLLOWER))
+                .toList();
+        if (awaited.isEmpty()
                 || target.current(Signal.CAN_CONFIRM) == 0
                 || state.service(now).fails()) {
+            return Optional.empty();
+        }
+        if (target.identity() == null && !target.equals(leader) && !target.stopped()) {
+            return Optional.of(
+                    new Obstacle(
+                            Reason.NEEDED_TO_COMMIT,
+                            List.of(target),
+                            "Writes may stop without {member}: each commit waits for a named {term:follower}, and {member} does not report its own name."
+                                    + hint(Signal.CONFIRMATIONS_NEEDED)
+                                    + " This ends when another running {term:follower} can take the place of the named one, or commits wait for none."));
+        }
+        if (awaited.stream().noneMatch(name -> name.equalsIgnoreCase(target.identity()))) {
             return Optional.empty();
         }
         return Optional.of(

@@ -160,6 +160,25 @@ class PatroniSettingsTest {
         assertThat(advice("b").safe()).as("once the setting is gone").isTrue();
     }
 
+    /** Patroni before 3.2 reports no name. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            off | sync  | async     | needed-to-commit
+            off | async | sync      | needed-to-commit
+            off | sync  | potential | tolerated
+            off | async | async     | tolerated
+            on  | sync  | async     | tolerated
+            """)
+    void aStandbyWithoutANameMayBeTheOneThatCommitsWaitFor(String mode, String ofB, String ofC, String reason) {
+        replication = "[" + standby("b", ofB) + ", " + standby("c", ofC) + "]";
+        run(
+                "'synchronous_mode': '" + mode + "'",
+                "",
+                "'replication_state': 'streaming', 'patroni': {'version': '3.1.2'}");
+
+        assertThat(advice("b").reason().word()).isEqualTo(reason);
+    }
+
     private static String standby(String name, String syncState) {
         return "{'application_name': '%s', 'state': 'streaming', 'sync_state': '%s'}".formatted(name, syncState);
     }
