@@ -46,8 +46,13 @@ final class IntervalWarnings {
         Duration usual = Collections.max(
                 List.of(cadence.electionTime().plus(LongerWaits.PROVEN_OUTAGE_PERIOD), LongerWaits.forOutage(plan)));
         Duration delay = cadence.interval().multipliedBy(2);
-        return "with a scrape interval of " + DurationText.format(cadence.interval()) + ", an outage can last about "
-                + DurationText.format(usual.plus(delay)) + " without a page, which is " + DurationText.format(delay)
-                + " longer than with the default of " + DurationText.format(cadence.usual());
+        return "with a scrape interval of " + DurationText.format(cadence.interval())
+                + ", most outages page after up to "
+                + DurationText.format(usual.plus(delay)) + ", which is " + DurationText.format(delay)
+                + " longer than with the default of " + DurationText.format(cadence.usual())
+                + "; slow disks and splits can take longer"
+                + (plan.cluster().profile().equals("patroni")
+                        ? ", and a clean reboot of the primary's host can page"
+                        : "");
     }
 }

@@ -13,11 +13,10 @@ import org.junit.jupiter.api.Test;
 class IntervalWarningsTest {
 
     @Test
-    void saysHowLongAnOutageCanLastWithoutAPage() throws InvalidConfigException {
+    void saysWhenMostOutagesPage() throws InvalidConfigException {
         assertThat(warnings("poll-every: 1m"))
-                .containsExactly(
-                        "kv0.poll-every: with a scrape interval of 1m, an outage can last about 2m18s without a page,"
-                                + " which is 2m longer than with the default of 1s");
+                .containsExactly("kv0.poll-every: with a scrape interval of 1m, most outages page after up to 2m18s,"
+                        + " which is 2m longer than with the default of 1s; slow disks and splits can take longer");
     }
 
     @Test
@@ -25,7 +24,7 @@ class IntervalWarningsTest {
         assertThat(warnings("scrape_interval: 30s, thresholds: {cluster-not-ready: 5m}"))
                 .singleElement()
                 .asString()
-                .contains("about 6m without a page");
+                .contains("after up to 6m,");
     }
 
     @Test
