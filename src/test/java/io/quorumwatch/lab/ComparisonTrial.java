@@ -36,10 +36,8 @@ record ComparisonTrial(Plan plan, Cluster cluster, Client client, LiveAgent.Watc
     static List<Plan> plans(SystemUnderTest system, List<String> kinds, long seed) {
         List<Fault> known = Stream.concat(system.faults().stream(), EtcdComparison.jobs().stream())
                 .toList();
-        // The first draw rejects an unknown kind. Selecting from the whole run lets a trial be repeated as it was.
-        List<List<Fault>> chosen = Plan.draw(known, kinds, known.size(), seed).stream()
-                .map(Plan::faults)
-                .toList();
+        // Selecting from the whole run lets a trial be repeated as it was.
+        List<List<Fault>> chosen = Plan.round(known, kinds);
         return Plan.draw(known, List.of(), known.size(), seed).stream()
                 .filter(plan -> chosen.contains(plan.faults()))
                 .toList();

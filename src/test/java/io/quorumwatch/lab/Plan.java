@@ -86,7 +86,8 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
         return plans;
     }
 
-    private static List<List<Fault>> round(List<Fault> known, List<String> kinds) {
+    /** Each of the kinds, or each known fault, once. Rejects an unknown kind. */
+    static List<List<Fault>> round(List<Fault> known, List<String> kinds) {
         return kinds.isEmpty()
                 ? known.stream().map(List::of).collect(Collectors.toList())
                 : kinds.stream().map(kind -> parse(kind, known)).collect(Collectors.toList());
