@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import java.util.EnumSet;
 import java.util.Set;
@@ -51,6 +52,7 @@ final class OutageEvidence {
         RequestFailure scrape = member.scrapeFailure();
         return scrape != null
                 && scrape.status() == SERVER_ERROR
+                && scrape.reason() != ScrapeFailure.UNAUTHORIZED
                 && member.checkFailures().stream()
                         .anyMatch(failure -> failure.meaning() == CheckFailure.Meaning.OUTAGE && failure.isRepeated());
     }

@@ -113,7 +113,8 @@ record MemberSource(
                                 each.statuses(),
                                 TIMEOUT,
                                 false,
-                                each.keep()))
+                                each.keep(),
+                                each.denied()))
                         .toList(),
                 plan.defaultPath());
     }

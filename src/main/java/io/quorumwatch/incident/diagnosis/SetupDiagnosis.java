@@ -92,7 +92,9 @@ final class SetupDiagnosis implements Diagnosis {
             Step step = Step.of(Cause.CREDENTIALS_REJECTED, member)
                     .with("accepted_before", member.page() != null)
                     .with("unauthenticated", hasStatus(member, 401));
-            return Optional.of(proven(Cause.CREDENTIALS_REJECTED, failure, step));
+            String denial = hasStatus(member, 401) || hasStatus(member, 403) ? null : complaint(member);
+            return Optional.of(
+                    proven(Cause.CREDENTIALS_REJECTED, failure, denial == null ? step : step.with("denial", denial)));
         }
         RequestFailure tls = member.history().observed().connectionFailure();
         String step = tls == null || tls.tls() == null || tls.kind().isLocal() ? null : TLS_STEPS.get(tls.tls());
@@ -163,9 +165,14 @@ final class SetupDiagnosis implements Diagnosis {
 
     /** Servers also answer 400 to HTTP on a TLS port, and then say so if they explain anything. */
     private static boolean mayRequireTls(MemberCase member) {
-        MemberReading latest = member.history().observed().latest();
-        String complaint = latest == null ? null : latest.complaint();
+        String complaint = complaint(member);
         return member.look().suggestsOtherScheme() && (complaint == null || complaint.contains("HTTPS"));
+    }
+
+    /** The server's own text for its latest error. */
+    private static @Nullable String complaint(MemberCase member) {
+        MemberReading latest = member.history().observed().latest();
+        return latest == null ? null : latest.complaint();
     }
 
     private static boolean hasStatus(MemberCase member, int status) {

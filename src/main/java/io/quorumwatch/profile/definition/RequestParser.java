@@ -47,7 +47,7 @@ final class RequestParser {
 
     private static JsonRequest request(String name, ProfileNode node) {
         Layers.checkName(name, node);
-        node.allowOnly("path", "port", "body", "statuses", "every", "needs-credentials", "keep");
+        node.allowOnly("path", "port", "body", "statuses", "every", "needs-credentials", "keep", "denied");
         boolean needsCredentials = node.get("needs-credentials").flag();
         if (needsCredentials && !node.has("every")) {
             throw node.invalid("needs-credentials without every", "a background request, because it may be left out");
@@ -65,7 +65,8 @@ final class RequestParser {
                         : Set.of(200),
                 node.has("every") ? age(node.get("every")) : null,
                 needsCredentials,
-                node.has("keep") ? keep(node.get("keep")) : null);
+                node.has("keep") ? keep(node.get("keep")) : null,
+                node.get("denied").texts());
     }
 
     private static JsonRequest.Keep keep(ProfileNode node) {

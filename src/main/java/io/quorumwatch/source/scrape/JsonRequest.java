@@ -1,7 +1,12 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.ErrorBody;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *     where it can neither delay nor fail a scrape
  * @param needsCredentials whether it is left out for a member without credentials, which would only log its refusal
  * @param keep null to keep the whole response
+ * @param denied parts of a body that make an error a denial, whatever its status
  */
 public record JsonRequest(
         String name,
@@ -25,7 +31,8 @@ public record JsonRequest(
         Set<Integer> statuses,
         @Nullable Duration every,
         boolean needsCredentials,
-        @Nullable Keep keep) {
+        @Nullable Keep keep,
+        List<String> denied) {
 
     /** The size limit of a response, or of the part that is kept. */
     public static final int MAX_BODY_BYTES = 256 * 1024;
@@ -38,6 +45,7 @@ public record JsonRequest(
 
     public JsonRequest {
         statuses = Set.copyOf(statuses);
+        denied = List.copyOf(denied);
     }
 
     /** A request whose whole response is kept. */
@@ -49,6 +57,26 @@ public record JsonRequest(
             Set<Integer> statuses,
             @Nullable Duration every,
             boolean needsCredentials) {
-        this(name, path, port, body, statuses, every, needsCredentials, null);
+        this(name, path, port, body, statuses, every, needsCredentials, null, List.of());
+    }
+
+    /** Returns the response as a failure unless this request accepts its status. */
+    Fetched review(Fetched fetched) {
+        if (fetched.failure() != null || statuses.contains(fetched.status())) {
+            return fetched;
+        }
+        RequestFailure failure = RequestFailure.ofStatus(fetched.status());
+        String error = fetched.body() == null ? null : ErrorBody.explanation(fetched.body(), UnaryOperator.identity());
+        return fetched.withFailure(
+                error != null && denied.stream().anyMatch(error::contains)
+                        ? new RequestFailure(
+                                failure.kind(),
+                                ScrapeFailure.UNAUTHORIZED,
+                                failure.status(),
+                                null,
+                                null,
+                                failure.detail(),
+                                null)
+                        : failure);
     }
 }

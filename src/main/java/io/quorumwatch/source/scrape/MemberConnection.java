@@ -18,11 +18,12 @@ import io.vertx.core.http.HttpHeaders;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A keep-alive connection to one endpoint of a member, for one request at a time. It opens on demand, and closes after a failure, because
- * the rest of that response may still arrive. Used from one event loop only.
+ * A keep-alive connection to one endpoint of a member, for one request at a time. It opens on demand, and closes after a failure: the
+ * rest of that response may still arrive, and only a new connection reads the credentials again. Used from one event loop only.
  */
 final class MemberConnection {
 
@@ -43,6 +44,7 @@ final class MemberConnection {
 
     private Runnable idleCloseHandler = () -> {};
     private Consumer<@Nullable String> dateHandler = date -> {};
+    private UnaryOperator<Fetched> review = UnaryOperator.identity();
     private Connector.@Nullable Opened open;
     private @Nullable ScrapeExchange current;
     private MultiMap sentHeaders = HttpHeaders.headers();
@@ -76,6 +78,11 @@ final class MemberConnection {
     /** The handler runs when the member closes the idle connection without having announced it. */
     void idleCloseHandler(Runnable handler) {
         idleCloseHandler = handler;
+    }
+
+    /** The function makes a failure of each response that the request does not accept. */
+    void reviewWith(UnaryOperator<Fetched> function) {
+        review = function;
     }
 
     /** The handler gets the {@code Date} header of each response. */
@@ -135,7 +142,7 @@ final class MemberConnection {
             connecting = true;
             var unused = connector.open(target).onComplete(this::onConnected, this::onConnectFailed);
         }
-        return exchange.result().andThen(ended -> onEnded(ended.result(), exchange.response()));
+        return exchange.result().map(review).andThen(ended -> onEnded(ended.result(), exchange.response()));
     }
 
     private void onConnected(Connector.Opened opened) {

@@ -250,14 +250,20 @@ final class MemberFetcher {
             connection = new MemberConnection(
                     target, inquiry, connector, intakes, shared.timers(), shared.clock(), shared.overloaded());
             connection.dateHandler(memberClock::onResponse);
+            if (json != null) {
+                connection.reviewWith(json::review);
+            }
         }
 
         Future<Reply> send(Duration timeout, boolean extra) {
             refreshRequested = false;
             sentNanos = shared.clock().nanos();
-            return connection
-                    .fetch(timeout, extra)
-                    .map(fetched -> new Reply(this, json == null ? fetched : store(json, fetched)));
+            return connection.fetch(timeout, extra).map(fetched -> {
+                if (json != null) {
+                    store(fetched);
+                }
+                return new Reply(this, fetched);
+            });
         }
 
         void repeatIfDue(Duration interval, boolean extra) {
@@ -284,18 +290,14 @@ final class MemberFetcher {
             }
         }
 
-        /** Keeps the response, and returns it as a failure unless the profile accepts its status. */
-        private Fetched store(JsonRequest spec, Fetched fetched) {
+        private void store(Fetched fetched) {
             int status = fetched.status();
+            RequestFailure failure = fetched.failure();
             unanswered = status == 0;
-            if (fetched.failure() == null && spec.statuses().contains(status)) {
-                latest = JsonResponse.of(status, Objects.requireNonNullElse(fetched.body(), EMPTY));
-                return fetched;
-            }
-            RequestFailure failure = Objects.requireNonNullElse(fetched.failure(), RequestFailure.ofStatus(status));
-            latest = new JsonResponse(
-                    status, MissingNode.getInstance(), failure.reason(), connection.explanation(fetched));
-            return fetched.withFailure(failure);
+            latest = failure == null
+                    ? JsonResponse.of(status, Objects.requireNonNullElse(fetched.body(), EMPTY))
+                    : new JsonResponse(
+                            status, MissingNode.getInstance(), failure.reason(), connection.explanation(fetched));
         }
 
         /** If the first request succeeded, another's failure proves neither that the process is gone nor that the host is. */

@@ -120,10 +120,13 @@ causes:
       step: Correct the URL of {member} (now {url}) or the profile. `quorumwatch check --live FILE` names the ones that fit.
       action: {repair: agent}
   credentials-rejected:
-    summary: A member rejects the agent's scrapes with HTTP 401 or 403.
+    summary: A member rejects the credentials of the agent's scrapes, usually with HTTP 401 or 403.
     proof: The response's status.
     explains: [member-down, watcher-blind]
     remedy:
+      - if: [detail.denial]
+        step: 'Check the credentials for {member} in the agent''s configuration. The error is "{detail.denial}".'
+        action: {repair: agent}
       - if: [detail.accepted_before=true]
         brief: &credentials-rejected-brief >-
           Send {member} a request from a client's host. Change the agent's credentials or TLS settings only if clients work.

@@ -62,6 +62,9 @@ remedies:
         - Once the other servers are healthy, correct its configuration and rejoin it as `quorumwatch explain {cluster}` then describes.
       action: {run: backup}
   credentials-rejected:
+    - if: [detail.denial]
+      step: 'Write a new ACL token to the agent''s `bearer-token-file`, which needs no restart. The error is "{detail.denial}".'
+      action: {repair: agent}
     - if: [detail.accepted_before=true]
       brief: &credentials-rejected-brief >-
         Check that {member} names the same leader as its peers at /v1/status/leader, and kept its data. Change the agent's token only if
