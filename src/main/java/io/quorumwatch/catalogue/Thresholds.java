@@ -61,12 +61,11 @@ record Thresholds(
         return timings.get(condition.key());
     }
 
-    /** The pending period of {@code leader-absent} whatever the interval; zero if it is disabled. */
-    Duration electionTime(ClusterConfig cluster, ClusterTerms terms) {
-        Condition absent = Condition.LEADER_ABSENT;
-        return timing(absent) == null
+    /** The condition's pending period whatever the interval; zero if it is disabled. */
+    Duration unextended(Condition condition, ClusterConfig cluster, ClusterTerms terms) {
+        return timing(condition) == null
                 ? Duration.ZERO
-                : written(absent, terms, catalogue, cluster.thresholds().get(absent.key()))
+                : written(condition, terms, catalogue, cluster.thresholds().get(condition.key()))
                         .first();
     }
 

@@ -78,7 +78,10 @@ public final class WatchPlan {
         this.thresholds = thresholds;
         this.judged = Collections.unmodifiableSet(judged);
         this.staleAfter = staleAfter(terms.pollEvery());
-        this.cadence = Cadence.of(terms.pollEvery(), thresholds.catalogue(), thresholds.electionTime(cluster, terms));
+        this.cadence = Cadence.of(
+                terms.pollEvery(),
+                thresholds.catalogue(),
+                thresholds.unextended(Condition.LEADER_ABSENT, cluster, terms));
         this.serviceNeeds = resolveServiceNeeds();
     }
 
@@ -390,6 +393,14 @@ public final class WatchPlan {
     public Duration electionAllowance() {
         Timing absent = timing(Condition.LEADER_ABSENT);
         return absent == null ? tellsAfter() : absent.first();
+    }
+
+    /** Whether a long interval has extended the condition's pending period to just after the next scrape. */
+    public boolean awaitsNextScrape(Condition condition) {
+        Timing timing = timing(condition);
+        return timing != null
+                && cadence.isSlow()
+                && timing.first().compareTo(thresholds.unextended(condition, cluster, terms)) > 0;
     }
 
     /** Whether the cluster stops serving without a majority. */

@@ -446,6 +446,11 @@ public final class ClusterState {
         return name == null ? null : member(name);
     }
 
+    /** The term of the member that was last seen to lead; {@code NaN} if none has reported one. */
+    double lastLeaderTerm() {
+        return history.term();
+    }
+
     /** Whether the cluster has been seen with a leader and a majority. From then on it gets no start-up grace. */
     public boolean hasServed() {
         return history.served();

@@ -10,19 +10,21 @@ import org.jspecify.annotations.Nullable;
  * Counts leader changes as the agent observes them and as each member reports them. Only members notice a change between two scrapes.
  *
  * @param leader the most recent sole leader
+ * @param term the term of the member that was last seen to lead; {@code NaN} if none has reported one
  * @param replaced whether the latest reading showed a new one
  * @param changes the highest count so far; never decreases
  * @param served whether a leader has ever been seen together with a majority of joined voters
  */
 record LeaderHistory(
         @Nullable String leader,
+        double term,
         boolean replaced,
         long observed,
         Map<String, Long> reported,
         long changes,
         boolean served) {
 
-    static final LeaderHistory NONE = new LeaderHistory(null, false, 0, Map.of(), 0, false);
+    static final LeaderHistory NONE = new LeaderHistory(null, Double.NaN, false, 0, Map.of(), 0, false);
 
     LeaderHistory with(ObservedMember scraped, @Nullable ObservedMember soleLeader, Membership membership) {
         String current = soleLeader == null ? leader : soleLeader.name();
@@ -37,11 +39,15 @@ record LeaderHistory(
             nextReported.merge(scraped.name(), increase, Long::sum);
         }
         long highest = Math.max(nextObserved, nextReported.getOrDefault(scraped.name(), 0L));
-        return new LeaderHistory(current, changed, nextObserved, nextReported, Math.max(changes, highest), served);
+        boolean leads =
+                scraped.signals().isTrue(Signal.LEADS) && scraped.signals().has(Signal.TERM);
+        double nextTerm = scraped.up() && leads ? scraped.signals().get(Signal.TERM) : term;
+        return new LeaderHistory(
+                current, nextTerm, changed, nextObserved, nextReported, Math.max(changes, highest), served);
     }
 
     LeaderHistory asServed() {
-        return new LeaderHistory(leader, replaced, observed, reported, changes, true);
+        return new LeaderHistory(leader, term, replaced, observed, reported, changes, true);
     }
 
     /** Renaming the leader, or removing it from the configuration, is not a leader change. */
@@ -49,6 +55,12 @@ record LeaderHistory(
         Map<String, Long> retained = new HashMap<>(reported);
         retained.keySet().retainAll(members);
         return new LeaderHistory(
-                leader != null && members.contains(leader) ? leader : null, false, observed, retained, changes, served);
+                leader != null && members.contains(leader) ? leader : null,
+                term,
+                false,
+                observed,
+                retained,
+                changes,
+                served);
     }
 }

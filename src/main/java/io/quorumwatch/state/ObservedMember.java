@@ -146,6 +146,11 @@ public final class ObservedMember {
         return cadence.isSlow() && since != null && !failed.askedAt().isBefore(since.plus(cadence.usuallyStaleAfter()));
     }
 
+    /** The newest entry that its clients can see. */
+    double index() {
+        return signals().get(signals().has(Signal.APPLIED_INDEX) ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
+    }
+
     /** Whether it has committed entries or finalized rounds between its last two successful scrapes. */
     public boolean advanced() {
         return up() && (increase(Signal.COMMIT_INDEX) > 0 || increase(Signal.ROUNDS_FINALIZED) > 0);

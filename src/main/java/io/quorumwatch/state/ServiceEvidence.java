@@ -28,8 +28,18 @@ final class ServiceEvidence {
         PROVEN
     }
 
+    /**
+     * How long proof may be missing.
+     *
+     * @param extended whether a long interval has made it last until just after the next round of scrapes
+     */
+    record Allowance(Duration length, boolean extended) {}
+
     /** The capability of a system whose members keep their leader for an election timeout after the majority is gone. */
     private static final String SLOW_STEP_DOWN = "slow-step-down";
+
+    /** The signal of a follower that reads its leader from its own storage, and says nothing of their connection. */
+    private static final String REMEMBERS_LEADER = "remembers-leader";
 
     private static final Set<Presence.Kind> MISSING =
             Set.of(Presence.Kind.STOPPED, Presence.Kind.LOST, Presence.Kind.OUTSIDE);
@@ -93,12 +103,17 @@ final class ServiceEvidence {
         if (!leaders.isEmpty()) {
             return leaders.stream().anyMatch(leader -> canCommit(leader, active)) ? Proof.PROVEN : Proof.NONE;
         }
+        if (new UnconfiguredPrimary(cluster, now).isFollowedBy(member)) {
+            return Proof.PROVEN;
+        }
         ObservedMember last = cluster.lastLeader();
         // A learner never campaigns, so it names its last leader for ever. Its claim needs support once a peer has lost
         // that leader.
         boolean disputed = members().stream()
                 .anyMatch(peer -> isCurrent(peer) && !history(peer).isAttached());
-        boolean follows = advances || (member.signals().isTrue(Signal.HEARS_LEADER) && (active || !disputed));
+        boolean follows = advances
+                || (member.signals().isTrue(Signal.HEARS_LEADER)
+                        && (active || !(disputed || onlyRemembersLeader(member))));
         if (!follows || !leaderMayBeUnseen() || (last != null && hasPrimary() && Symptoms.failsCheck(last))) {
             return Proof.NONE;
         }
@@ -107,6 +122,13 @@ final class ServiceEvidence {
                         && now.isBefore(lost.plus(plan.terms().electionTimeout().multipliedBy(2)))
                 ? Proof.HEARSAY
                 : Proof.PROVEN;
+    }
+
+    /** A stored address is replaced only by an election, so it shows nothing while too few voters respond to hold one. */
+    private boolean onlyRemembersLeader(ObservedMember member) {
+        return member.signals().isTrue(REMEMBERS_LEADER)
+                && !hasPrimary()
+                && !cluster.picture(now).quorum().voters().areMajority(Presence::isJoined);
     }
 
     /**
@@ -145,21 +167,21 @@ final class ServiceEvidence {
      * How long proof may be missing. No election helps without a quorum, so that waits only as long as {@code quorum-lost} does. A needed
      * member may stay away until rounds count as stalled, which leaves time for a rolling upgrade.
      */
-    Duration allowance() {
+    Allowance allowance() {
         if (StuckLeader.of(cluster, now) != null) {
             // It has already outlasted a client's timeout, and its heartbeats prevent an election.
-            return Duration.ZERO;
+            return new Allowance(Duration.ZERO, false);
         }
         Duration election = plan.electionAllowance();
         Timing lost = plan.timing(Condition.QUORUM_LOST);
         if (lost != null
                 && lost.first().compareTo(election) < 0
                 && members().stream().filter(this::isCurrent).noneMatch(this::hasQuorum)) {
-            return lost.first();
+            return new Allowance(lost.first(), plan.awaitsNextScrape(Condition.QUORUM_LOST));
         }
         return awaitsMember() && (consensus() != Proof.NONE || electionHasJustBegun())
-                ? plan.terms().roundStallLimit()
-                : election;
+                ? new Allowance(plan.terms().roundStallLimit(), false)
+                : new Allowance(election, plan.awaitsNextScrape(Condition.LEADER_ABSENT));
     }
 
     /** An agent that starts while a needed member is away cannot know yet whether rounds go on, or how long they have paused. */

@@ -110,11 +110,7 @@ record ServingHistory(
                 serving,
                 stability,
                 progress.with(
-                        symptoms.index(),
-                        symptoms.wantedIndex(),
-                        now,
-                        deadline(cluster.plan()),
-                        prompt(cluster.plan())),
+                        member.index(), symptoms.wantedIndex(), now, deadline(cluster.plan()), prompt(cluster.plan())),
                 led,
                 Instants.since(served ? null : detachedSince, detached, now),
                 Instants.since(

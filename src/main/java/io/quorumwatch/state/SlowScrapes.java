@@ -53,16 +53,15 @@ record SlowScrapes(ClusterState cluster, List<ObservedMember> members, Instant n
      * Whether proof has been missing for longer than the allowance. The first reading of a round says nothing yet about the others. An
      * allowance that was extended to just after the next round ends with that round, because the next reading comes a whole interval later.
      */
-    boolean outlast(Instant unprovenSince, Duration allowance) {
+    boolean outlast(Instant unprovenSince, ServiceEvidence.Allowance allowance) {
         Cadence cadence = cadence();
-        Instant end = unprovenSince.plus(allowance);
+        Instant end = unprovenSince.plus(allowance.length());
         if (awaitsRound()) {
             return !now.isBefore(end.plus(cadence.interval()));
         }
-        boolean extended =
-                cadence.isSlow() && allowance.equals(cadence.interval().plus(Cadence.JITTER));
         Instant nextRound = unprovenSince.plus(cadence.interval()).minus(Cadence.JITTER);
-        return !now.isBefore(extended ? Instants.later(nextRound, unprovenSince.plus(cadence.electionTime())) : end);
+        return !now.isBefore(
+                allowance.extended() ? Instants.later(nextRound, unprovenSince.plus(cadence.electionTime())) : end);
     }
 
     private boolean awaitsRound() {

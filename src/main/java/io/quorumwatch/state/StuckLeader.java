@@ -26,20 +26,19 @@ public final class StuckLeader {
         static @Nullable Stall next(@Nullable Stall before, ClusterState cluster, Instant now) {
             ObservedMember stuck = of(cluster, now);
             if (stuck != null) {
-                return new Stall(stuck.name(), new Symptoms(cluster, stuck, now).index());
+                return new Stall(stuck.name(), stuck.index());
             }
-            return before != null && before.mayContinue(cluster, now) ? before : null;
+            return before != null && before.mayContinue(cluster) ? before : null;
         }
 
-        private boolean mayContinue(ClusterState cluster, Instant now) {
+        private boolean mayContinue(ClusterState cluster) {
             ObservedMember member = cluster.member(leader);
             if (member == null
                     || !cluster.claimants().contains(member)
                     || cluster.claimants().stream().anyMatch(other -> !other.equals(member) && other.up())) {
                 return false;
             }
-            return !member.up()
-                    || (new Symptoms(cluster, member, now).index() == index && hasCommittedBeyond(cluster, index));
+            return !member.up() || (member.index() == index && hasCommittedBeyond(cluster, index));
         }
     }
 

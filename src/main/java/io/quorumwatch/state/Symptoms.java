@@ -227,11 +227,6 @@ final class Symptoms {
         return signals.get(Signal.SYNC_GAP) > plan.limit(Limit.SYNC_GAP_BLOCKS);
     }
 
-    /** The newest entry that clients of the member can see. */
-    double index() {
-        return signals.get(signals.has(Signal.APPLIED_INDEX) ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
-    }
-
     /** The newest entry that the member should have; {@code NaN} unless it replicates a log. */
     double wantedIndex() {
         if (!isInGroup() || plan.timing(Condition.LEADER_ABSENT) == null) {
@@ -239,7 +234,7 @@ final class Symptoms {
         }
         double wanted = signals.get(Signal.COMMIT_INDEX);
         if (signals.get(Signal.PROPOSALS_PENDING) > 0) {
-            wanted = Math.max(wanted, index() + 1);
+            wanted = Math.max(wanted, member.index() + 1);
         }
         ObservedMember sole = cluster.soleLeader(now);
         for (ObservedMember leader : cluster.claimants()) {

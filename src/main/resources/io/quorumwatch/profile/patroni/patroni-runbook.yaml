@@ -252,7 +252,7 @@ remedies:
     then: [{run: backup, of: none}, {stop: none, loses-writes: true}]
   leader-absent.first:
     brief: >-
-      Read in the nodes' Patroni logs why none is promoted. If they show no reason, run `patronictl list`.
+      Read in the nodes' Patroni logs why none is promoted. If they show no reason, run `patronictl list`, and check that the DCS accepts writes.
     step: >-
       Read in the nodes' Patroni logs why none is promoted. If they show no reason, run `patronictl list`. No replica is promoted while the
       cluster is paused, or if it has the tag nofailover, is more than maximum_lag_on_failover behind or, in synchronous mode, was not synchronous.
@@ -289,6 +289,7 @@ remedies:
 
 headlines:
   split-brain-risk: the former primary {subjects} {is} unreachable
+  primary-unwatched: its primary {detail.primary} {is} not in the agent's configuration, so its writes {are} unchecked
   dcs-down: its DCS, which stores the leader lock, {is} down
   no-successor: the primary {is} gone, and Patroni {cannot} promote any replica
   postgres-stopped: Patroni {is} reporting PostgreSQL on {subjects} as not running

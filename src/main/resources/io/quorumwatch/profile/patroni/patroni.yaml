@@ -6,6 +6,7 @@ topology: external
 # Readiness: a primary is usable while it commits and a replica while it answers reads, with or without Patroni.
 capabilities: [read-replicas]
 terminology: {member: node, leader: primary, follower: replica, index: WAL position}
+java-rules: [io.quorumwatch.profile.patroni.UnwatchedPrimaryRules]
 
 version: {minimum: 3.0.4, request: status, field: /patroni/version}
 
@@ -95,6 +96,8 @@ signals:
   streaming: [*streaming, *not-streaming]
   holds-lock: [{request: lock, equals: 200}]
   primary: *primary
+  # A node publishes its timeline up to loop_wait after its promotion.
+  lock-holder-timeline: [{request: cluster, query: "members[?role == 'leader'].timeline | [0]", by-one-member: true}]
   standby-leader: [{request: status, field: /role, equals: standby_leader}]
   loop-stuck: [{request: liveness, equals: 503}]
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
@@ -150,6 +153,7 @@ signals:
 identity: [{request: status, field: /patroni/name}]
 attributes:
   cluster: [{request: status, field: /database_system_identifier}]
+  lock-holder: [{request: cluster, query: "members[?role == 'leader'].name | [0]"}]
   # Without synchronous_mode, nothing changes synchronous_standby_names when a standby stops.
   awaited-followers:
     - request: config
@@ -257,6 +261,16 @@ rules:
     blind-spot: none
     summary: "{member} accepts writes, but another node holds the leader lock"
     description: Patroni rewinds such a primary, which discards the writes that only it accepted.
+  primary-unwatched:
+    concern: leader
+    # Longer than the age of the response to /cluster, which has its name.
+    for: {warning: 65s, clear-after: 5s}
+    summary: the primary is not in the agent's configuration, so its writes are unchecked
+    description: Another node holds the leader lock, and replicas stream from it. The agent can neither check its writes nor see its faults.
+    blind-spot: none
+    remedy: Run `patronictl list` to see the primary, and add it to the members of {cluster} in the agent's configuration.
+    action: {inspect: status}
+    then: {repair: agent}
   promotion-stuck:
     concern: leader
     value: holds-lock

@@ -70,6 +70,8 @@ signals:
     - {request: leader, query: "is_self || ((!ha_enabled || null) && `0`)"}
     # From 1.19 on, a standby that has a leader reports its connection, even with that setting.
     - {request: health, query: "((standby && removed_from_cluster == `false`) || null) && `0`"}
+  # 1 if hears-leader rests on that stored address, as on OpenBao.
+  remembers-leader: [{request: health, query: "ha_connection_healthy == null"}]
   # A sealed node does not take part in Raft, and one that cannot read its storage shows nothing about its network.
   in-group: [{request: leader, query: "errors && `0`"}, {request: health, field: /sealed, equals: false}]
   initialized: [{request: health, field: /initialized}]

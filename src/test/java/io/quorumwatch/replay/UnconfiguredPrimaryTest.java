@@ -1,0 +1,123 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.state.Service;
+import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A Patroni primary that the configuration lacks, and the outages that resemble it. */
+@Tag("simulation")
+class UnconfiguredPrimaryTest {
+
+    /** Seconds of the recordings: shortly before the new primary crashes, and shortly after the other was promoted. */
+    private static final int WARNED = 140;
+
+    private static final int SUCCEEDED = 62;
+
+    /** m0 was the primary on timeline 1, and now all three stream on timeline 2. */
+    private static SignalCluster afterSwitchover() {
+        SignalCluster cluster = new SignalCluster("profile: patroni", 3);
+        cluster.members.forEach(
+                member -> member.set("locked", 1).set("streaming", 1).set("holds-lock", 0));
+        cluster.member(0).set("streaming", 0).set("holds-lock", 1);
+        cluster.run(20);
+        cluster.members.forEach(member ->
+                member.set("leads", 0).set("streaming", 1).set("holds-lock", 0).set("term", 2));
+        return cluster;
+    }
+
+    @Test
+    void aRecordedSwitchoverWarnsAndNamesTheNode() {
+        Replayed replayed = Replayed.of("recordings/patroni/unconfigured-primary");
+        Incident warning = replayed.incidentAt(WARNED);
+
+        assertThat(replayed.healthBetween(5, WARNED)).doesNotContain(HealthStatus.NOT_READY);
+        assertThat(warning.severity()).isEqualTo(Severity.WARNING);
+        assertThat(warning.summary()).contains("is serving", "pg-4", "writes are unchecked");
+        for (String node : List.of("pg-1", "pg-2", "pg-3")) {
+            assertThat(replayed.adviceAt(WARNED - 50, node).safe()).isFalse();
+            assertThat(replayed.adviceAt(WARNED, node).safe()).isFalse();
+        }
+        assertThat(replayed.healthBetween(WARNED, Replayed.END)).contains(HealthStatus.NOT_READY);
+    }
+
+    @Test
+    void aRecordedFailoverEndsTheOutageAlthoughTheFormerPrimaryStaysDown() {
+        Replayed replayed = Replayed.of("recordings/patroni/unconfigured-successor");
+
+        assertThat(replayed.healthBetween(5, SUCCEEDED)).contains(HealthStatus.NOT_READY);
+        assertThat(replayed.healthBetween(SUCCEEDED, Replayed.END)).doesNotContain(HealthStatus.NOT_READY);
+        assertThat(replayed.incidentAt(Replayed.END).summary()).contains("pg-4");
+    }
+
+    @Test
+    void anAgentThatStartsLaterReliesOnTheNodeList() throws IOException {
+        Path directory = Path.of("src/test/resources/recordings/patroni/unconfigured-primary");
+        try (RecordedPages pages = new RecordedPages(directory)) {
+            RecordedLook scrape = pages.next();
+            Instant start = scrape.askedAt();
+            VirtualWatch watch = new VirtualWatch(
+                    TestClusters.load(directory.resolve(RecordingFiles.CONFIG)).get(0),
+                    start,
+                    any -> FamilyFilter.NONE);
+            for (; scrape.askedAt().isBefore(start.plusSeconds(WARNED)); scrape = pages.next()) {
+                if (scrape.askedAt().isAfter(start.plusSeconds(WARNED - 10))) {
+                    watch.look(scrape);
+                }
+            }
+
+            assertThat(watch.clusterState().service(scrape.askedAt()).serves()).isTrue();
+            assertThat(watch.clusterState().timeline().downtimes()).isEmpty();
+        }
+    }
+
+    @Test
+    void itIsNoOutageAndNoVoter() {
+        SignalCluster cluster = afterSwitchover();
+
+        assertThat(cluster.run(120)).allMatch(Service::serves);
+        assertThat(cluster.watch.firing()).singleElement().asString().contains("primary-unwatched");
+        assertThat(cluster.incident().summary()).contains("writes are unchecked");
+        assertThat(cluster.watch.clusterState().membership().votes()).isEqualTo(3);
+    }
+
+    static Stream<Named<Consumer<SignalCluster>>> outages() {
+        return Stream.of(
+                Named.of("replicas stream from a demoted primary", each("term", 1)),
+                Named.of("the lock is free", each("locked", 0)),
+                Named.of("no replica streams", each("streaming", 0)),
+                Named.of("a promotion hangs", cluster -> cluster.member(1).set("holds-lock", 1)),
+                Named.of(
+                        "a node may hold the lock",
+                        cluster -> cluster.member(1).signals.remove("holds-lock")));
+    }
+
+    private static Consumer<SignalCluster> each(String signal, double value) {
+        return cluster -> cluster.members.forEach(member -> member.set(signal, value));
+    }
+
+    @ParameterizedTest
+    @MethodSource("outages")
+    void withoutAllOfItsEvidenceTheClusterIsDown(Consumer<SignalCluster> fault) {
+        SignalCluster cluster = afterSwitchover();
+        fault.accept(cluster);
+        cluster.run(15);
+
+        assertThat(cluster.run(90)).allMatch(Service::fails);
+        assertThat(cluster.hasPaged()).isTrue();
+    }
+}
