@@ -387,7 +387,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member keeps restarting{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes. Up to three restarts do not count if they follow a logged shutdown or repair the member. Nor do up to five rolling restarts of all members. It ends once the member has run for 2 minutes, and for three times as long as it usually did. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|critical|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". No action is needed if you restarted it yourself. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes, but not for one follower that the cluster serves without, unless you set that limit. Up to three restarts do not count if they follow a logged shutdown or repair the member. Nor do up to five rolling restarts of all members. A start in an outage counts once its member stops again. It ends once the member has run for 2 minutes, and for three times as long as it usually did. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|critical|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". No action is needed if you restarted it yourself. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCrossSafetyViolated
         expr: quorumwatch:condition_firing:alerting{condition="cross-safety-violated"}
         labels:
@@ -983,6 +983,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Primary elections on the node keep failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The Elector cannot elect a Primary. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchPrimaryUnwatched
+        expr: quorumwatch:condition_firing:alerting{condition="primary-unwatched"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the primary is not in the agent''s configuration, so its writes are unchecked{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Another node holds the leader lock, and replicas stream from it. The agent can neither check its writes nor see its faults. Run `patronictl list` to see the primary, and add it to the members of {{ $labels.watched }} in the agent's configuration. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPrimaryWithoutLock
         expr: quorumwatch:condition_firing:alerting{condition="primary-without-lock"}
         labels:

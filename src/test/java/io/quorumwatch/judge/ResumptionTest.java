@@ -134,7 +134,7 @@ class ResumptionTest {
 
     @Test
     void aCrashLoopIsOverWhenItsTimeIsAndNotWhenTheAgentIsStartedAnew() {
-        scene.limitTo(Condition.CRASH_LOOP);
+        scene.pagingForAnyCrashLoop().limitTo(Condition.CRASH_LOOP);
         scene.run(10);
         for (int start = 0; start < 3; start++) {
             scene.actor(3).restarts();

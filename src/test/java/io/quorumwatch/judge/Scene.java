@@ -351,6 +351,28 @@ public final class Scene {
         panel = new JudgePanel(plan, this::evaluates);
     }
 
+    /** Sets {@code crash-loop-starts-page} to its default, so that the loop of a follower pages too. Call it before the first step. */
+    @CanIgnoreReturnValue
+    public Scene pagingForAnyCrashLoop() {
+        ClusterConfig before = plan.cluster();
+        ClusterConfig cluster = new ClusterConfig(
+                before.name(),
+                before.profile(),
+                pollEvery,
+                before.scrapeTimeout(),
+                true,
+                before.parameters(),
+                Map.of("crash-loop-starts-page", new ThresholdOverride(true, null, null, null, null, 3.0)),
+                before.members(),
+                null);
+        plan = WatchPlan.of(
+                cluster,
+                Set.of("committee"),
+                TestCatalogues.withJavaRules(ALL_ON, BaselineRules.class).thresholds());
+        panel = new JudgePanel(plan, this::evaluates);
+        return this;
+    }
+
     /** Evaluates only the concern of this condition, which makes a long scene several times faster. Call it before the first step. */
     @CanIgnoreReturnValue
     public Scene limitTo(Condition condition) {

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * True for a member that started {@link Limit#STARTS_WARNING} times in 10 minutes or {@link Limit#STARTS_PAGE} times in 30, by its scrapes or
  * its log. A rolling restart does not count: one in which all members of a role restart, one at a time.
+ *
+ * <p>One follower that the cluster serves without is no more urgent than a stopped one, so its loop only warns by default.
  */
 final class CrashLoop implements MemberRule {
 
@@ -57,8 +59,12 @@ final class CrashLoop implements MemberRule {
             Signal.PARTIALS_SUBMITTED);
 
     private final Map<String, StartHistory> histories = new HashMap<>();
+    private final Map<String, CrashImpact> impacts = new HashMap<>();
     private final Map<String, Instant> quietTimes = new HashMap<>();
     private final Set<String> revealRestarts = new HashSet<>();
+
+    /** The members whose present loop has paged, here or under an earlier agent. */
+    private final Set<String> paged = new HashSet<>();
 
     /** The members whose port has been closed at the same time as a peer's, since they last restarted. */
     private final Set<String> overlapped = new HashSet<>();
@@ -67,7 +73,9 @@ final class CrashLoop implements MemberRule {
     public void evaluate(Instant now, ClusterView view, MemberView member, Findings findings) {
         WatchPlan plan = view.plan();
         StartHistory history = history(member.name());
-        List<Instant> restarts = beyondPasses(history.unplanned(now), now.minus(StartHistory.WINDOW), view, member);
+        List<Instant> crashes = crashes(now, view, member);
+        List<Instant> restarts = impact(member.name()).withoutRepair(crashes, view.state());
+        Instant quietAt = quietAt(crashes);
         long recent =
                 beyondPasses(restarts, now.minus(WARNING_WINDOW), view, member).size();
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
@@ -77,14 +85,19 @@ final class CrashLoop implements MemberRule {
                 .with("role", member.role())
                 .with("says", member.page() == null ? null : member.page().complaint())
                 .times(restarts)
-                .with(Figures.STANDS_UNTIL, trueUntil(restarts, plan))
+                .with(Figures.STANDS_UNTIL, trueUntil(restarts, quietAt, plan))
                 .get();
-        boolean critical = restarts.size() >= plan.limit(Limit.STARTS_PAGE);
-        Instant quietAt = quietAt(restarts);
+        boolean frequent = restarts.size() >= plan.limit(Limit.STARTS_PAGE);
         quietTimes.put(member.name(), quietAt);
         boolean ended = member.observed().up() && !now.isBefore(quietAt);
-        if (!restarts.isEmpty() && !ended && (critical || recent >= plan.limit(Limit.STARTS_WARNING))) {
-            Severity severity = critical ? Severity.CRITICAL : Severity.WARNING;
+        boolean loops = !restarts.isEmpty() && !ended && (frequent || recent >= plan.limit(Limit.STARTS_WARNING));
+        if (!loops || !frequent) {
+            paged.remove(member.name());
+        } else if (isUrgent(now, view, member, restarts.get(0))) {
+            paged.add(member.name());
+        }
+        if (loops) {
+            Severity severity = paged.contains(member.name()) ? Severity.CRITICAL : Severity.WARNING;
             findings.reportTrue(
                     Condition.CRASH_LOOP, member.name(), restarts.get(restarts.size() - 1), severity, evidence);
         } else if (revealRestarts.contains(member.name()) || history.isLogFollowed()) {
@@ -92,6 +105,21 @@ final class CrashLoop implements MemberRule {
         } else {
             findings.reportUnknown(Condition.CRASH_LOOP, member.name(), whyUnknown(member), evidence);
         }
+    }
+
+    private List<Instant> crashes(Instant now, ClusterView view, MemberView member) {
+        return beyondPasses(history(member.name()).unplanned(now), now.minus(StartHistory.WINDOW), view, member);
+    }
+
+    private boolean isUrgent(Instant now, ClusterView view, MemberView member, Instant firstRestart) {
+        String limit = Limit.STARTS_PAGE.key();
+        return view.plan().cluster().thresholds().containsKey(limit)
+                || view.plan().catalogue().thresholds().containsKey(limit)
+                || !impact(member.name()).isSpareFollower(view.state(), firstRestart, now)
+                || view.committee().stream()
+                        .filter(peer -> !peer.name().equals(member.name()))
+                        .anyMatch(peer -> crashes(now, view, peer).stream().anyMatch(firstRestart::isBefore)
+                                || impact(peer.name()).hasStoppedAfter(firstRestart, view.state()));
     }
 
     /** The latest of the given restarts after a time: as many as rolling restarts do not explain. */
@@ -110,12 +138,12 @@ final class CrashLoop implements MemberRule {
     }
 
     /** The latest time at which the condition is true if no further start follows; null if there are too few starts. */
-    private static @Nullable Instant trueUntil(List<Instant> restarts, WatchPlan plan) {
+    private static @Nullable Instant trueUntil(List<Instant> restarts, Instant quietAt, WatchPlan plan) {
         if (restarts.isEmpty() || restarts.size() < plan.limit(Limit.STARTS_WARNING)) {
             return null;
         }
         Duration window = restarts.size() >= plan.limit(Limit.STARTS_PAGE) ? StartHistory.WINDOW : WARNING_WINDOW;
-        return Instants.earlier(restarts.get(restarts.size() - 1).plus(window), quietAt(restarts));
+        return Instants.earlier(restarts.get(restarts.size() - 1).plus(window), quietAt);
     }
 
     /** When the loop counts as ended. Its starts are kept, so a further one makes the condition true again at once. */
@@ -142,6 +170,10 @@ final class CrashLoop implements MemberRule {
         return histories.computeIfAbsent(member, name -> new StartHistory());
     }
 
+    private CrashImpact impact(String member) {
+        return impacts.computeIfAbsent(member, CrashImpact::new);
+    }
+
     private static Stream<MemberView> peers(ClusterView view, String name, String role) {
         return view.members().stream()
                 .filter(peer -> peer.role().equals(role) && !peer.name().equals(name));
@@ -156,6 +188,7 @@ final class CrashLoop implements MemberRule {
     public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         history(reading.member()).expect(view.state().approvals(), reading.member(), reading.answeredAt());
         history(reading.member()).accept(reading, view.plan());
+        impact(reading.member()).accept(reading);
         if (reading.provesProcessGone()) {
             peers(view, reading.member(), reading.role())
                     .filter(peer -> isStoppedToo(peer.observed(), reading, view.plan()))
@@ -192,6 +225,8 @@ final class CrashLoop implements MemberRule {
     public void onPlanChange(WatchPlan changed, Set<String> members) {
         overlapped.retainAll(members);
         histories.keySet().retainAll(members);
+        impacts.keySet().retainAll(members);
+        paged.retainAll(members);
         quietTimes.keySet().retainAll(members);
         revealRestarts.retainAll(members);
     }
@@ -200,6 +235,9 @@ final class CrashLoop implements MemberRule {
     public void restore(Verdict before, Instant now) {
         if (Condition.CRASH_LOOP.isOf(before) && before.subject() != null) {
             history(before.subject()).restore(before.timesUntil(now));
+            if (before.severity().pages()) {
+                paged.add(before.subject());
+            }
         }
     }
 

@@ -19,7 +19,8 @@ import org.junit.jupiter.api.Test;
 @Tag("simulation")
 class BaselineTest {
 
-    private final Scene scene = Scene.committee(3, Map.of("broadcast-bytes", 16384L, "expected-clients", 12L));
+    private final Scene scene = Scene.committee(3, Map.of("broadcast-bytes", 16384L, "expected-clients", 12L))
+            .pagingForAnyCrashLoop();
 
     private double cpu;
     private double in;

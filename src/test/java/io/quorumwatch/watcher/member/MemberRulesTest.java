@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 class MemberRulesTest {
 
-    private final Scene scene = Scene.committee(3);
+    private final Scene scene = Scene.committee(3).pagingForAnyCrashLoop();
 
     @Test
     void threeFailedLooksAreADownMember() {
@@ -345,7 +345,7 @@ class MemberRulesTest {
             Random random = new Random(seed);
             int size = 2 + random.nextInt(4);
             boolean logged = random.nextBoolean();
-            Scene rolled = Scene.committee(size).limitTo(CRASH_LOOP);
+            Scene rolled = Scene.committee(size).pagingForAnyCrashLoop().limitTo(CRASH_LOOP);
             rolled.run(30);
             List<Integer> order =
                     new ArrayList<>(IntStream.rangeClosed(1, size).boxed().toList());
@@ -373,6 +373,10 @@ class MemberRulesTest {
         for (int exit = 0; exit < 3; exit++) {
             restart(scene, List.of(1, 2, 3), 2, 20);
         }
+        // The third start ended an outage, and counts with the next exit.
+        scene.expectFiring(CRASH_LOOP, "server-3", Severity.WARNING);
+        List.of(1, 2, 3).forEach(member -> scene.actor(member).fails(ScrapeFailure.REFUSED));
+        scene.run(2);
         scene.expectFiring(CRASH_LOOP, "server-3", Severity.PAGE);
     }
 
@@ -407,7 +411,7 @@ class MemberRulesTest {
 
     @Test
     void aNewIdEndsACrashLoopOnlyWhereIdsComeFromAMemberList() {
-        Scene listed = Scene.cluster(3);
+        Scene listed = Scene.cluster(3).pagingForAnyCrashLoop();
         listed.useRulesOf("etcd");
         for (Scene each : List.of(scene, listed)) {
             each.actor(2).isKnownAs("old");

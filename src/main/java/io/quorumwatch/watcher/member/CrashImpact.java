@@ -1,0 +1,102 @@
+package io.quorumwatch.watcher.member;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.catalogue.Timing;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.state.picture.Claim;
+import io.quorumwatch.time.Instants;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+
+/** How one member's stops and starts relate to the service of its cluster. Not thread-safe. */
+final class CrashImpact {
+
+    private final String member;
+
+    private boolean refusing;
+    private boolean leads;
+    private Instant stoppedAt = Instant.MIN;
+
+    /** The last scrape of the latest process that ended while it led. */
+    private Instant lostLeaderAt = Instant.MIN;
+
+    private Instant scrapedAt = Instant.MIN;
+
+    CrashImpact(String member) {
+        this.member = member;
+    }
+
+    void accept(MemberReading reading) {
+        boolean refused = reading.provesProcessGone();
+        if (leads && (refused || reading.restarted())) {
+            lostLeaderAt = scrapedAt;
+        }
+        if (refused && !refusing) {
+            stoppedAt = reading.answeredAt();
+        }
+        refusing = refused;
+        if (reading.failure() == null) {
+            leads = Claim.of(reading.signals()).leads();
+            scrapedAt = reading.answeredAt();
+        }
+    }
+
+    /**
+     * Leaves out the latest restart if it fell into an outage, and the member has not stopped since. It may be the repair.
+     *
+     * @param restarts oldest first
+     */
+    List<Instant> withoutRepair(List<Instant> restarts, ClusterState cluster) {
+        if (restarts.isEmpty()) {
+            return restarts;
+        }
+        Instant latest = restarts.get(restarts.size() - 1);
+        ServiceTimeline timeline = cluster.timeline();
+        // A log can report the start before the next scrape extends the timeline.
+        Instant at = Instants.earlier(latest, Objects.requireNonNullElse(timeline.until(), latest));
+        boolean repairs = !stoppedAt.isAfter(latest)
+                && timeline.downtimes().stream()
+                        .anyMatch(downtime -> downtime.from().isBefore(at)
+                                && !downtime.until().isBefore(at));
+        return repairs ? restarts.subList(0, restarts.size() - 1) : restarts;
+    }
+
+    /**
+     * Whether the member is a follower that the cluster has served without. The stop before the loop's first restart may still have been that
+     * of a leader.
+     */
+    boolean isSpareFollower(ClusterState cluster, Instant firstRestart, Instant now) {
+        WatchPlan plan = cluster.plan();
+        return plan.needsLeader()
+                && !plan.serviceNeeds().everyMember()
+                && plan.inCommittee(member)
+                && lostLeaderAt.isBefore(firstRestart)
+                && !cluster.service(now).fails()
+                && cluster.members().stream().anyMatch(peer -> canShowService(peer, plan, now))
+                && cluster.timeline().downtimes().stream()
+                        .filter(downtime -> downtime.from().isAfter(firstRestart))
+                        .allMatch(downtime -> downtime.lostMember() != null && !member.equals(downtime.lostMember()));
+    }
+
+    /** Whether the member is stopped now, and that began after this time without an approval. */
+    boolean hasStoppedAfter(Instant time, ClusterState cluster) {
+        return refusing
+                && stoppedAt.isAfter(time)
+                && scrapedAt.isAfter(Instant.MIN)
+                && cluster.approvals().stream()
+                        .noneMatch(approval -> approval.member().equals(member));
+    }
+
+    /** Without such a peer, nothing shows whether the cluster serves while the member is away. */
+    private boolean canShowService(ObservedMember peer, WatchPlan plan, Instant now) {
+        Instant failing = peer.failingSince();
+        return !peer.name().equals(member)
+                && plan.inCommittee(peer.name())
+                && peer.config().metrics() != null
+                && (failing == null || now.isBefore(failing.plus(Timing.SOON)));
+    }
+}

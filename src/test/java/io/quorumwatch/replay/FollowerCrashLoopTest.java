@@ -1,0 +1,126 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.replay.SignalCluster.Member;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** When a crash loop pages, and when it only warns. */
+@Tag("simulation")
+class FollowerCrashLoopTest {
+
+    private SignalCluster cluster;
+
+    private void watch(String settings, int members) {
+        cluster = new SignalCluster(settings, members);
+        cluster.run(30);
+    }
+
+    private void crash(int member, int times) {
+        for (int i = 0; i < times; i++) {
+            cluster.member(member).stop();
+            cluster.run(4);
+            cluster.member(member).start();
+            cluster.run(40);
+        }
+    }
+
+    /** Null unless the condition fires. */
+    private Severity loop(int member) {
+        return cluster.watch.snapshot().verdicts().stream()
+                .filter(each -> Condition.CRASH_LOOP.isOf(each) && each.firing())
+                .filter(each -> each.subject().equals("m" + member))
+                .map(Verdict::severity)
+                .findFirst()
+                .orElse(null);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "consul", "nomad", "vault", "patroni"})
+    void oneFollowerOnlyWarnsAlsoUnderANewAgent(String profile) {
+        watch("profile: " + profile, 3);
+        crash(2, 6);
+        cluster.watch.agentRestarts();
+        crash(2, 3);
+
+        assertThat(loop(2)).isEqualTo(Severity.WARNING);
+        assertThat(cluster.hasPaged()).isFalse();
+    }
+
+    @Test
+    void aLeaderThatGoesOnCrashingAsAFollowerOnlyWarns() {
+        watch("profile: etcd", 3);
+        cluster.member(0).stop();
+        cluster.run(3);
+        cluster.member(0).set("leads", 0);
+        cluster.member(1).set("leads", 1);
+        crash(0, 5);
+
+        assertThat(loop(0)).isEqualTo(Severity.WARNING);
+    }
+
+    @Test
+    void aConfiguredLimitKeepsThePage() {
+        watch("profile: etcd, thresholds: {crash-loop-starts-page: 3}", 3);
+        crash(2, 3);
+
+        assertThat(loop(2)).isEqualTo(Severity.PAGE);
+    }
+
+    @Test
+    void aSecondCrashingMemberPagesAndThePageOutlastsTheAgent() {
+        watch("profile: etcd", 5);
+        crash(2, 3);
+        assertThat(loop(2)).isEqualTo(Severity.WARNING);
+
+        crash(3, 1);
+        assertThat(loop(2)).isEqualTo(Severity.PAGE);
+
+        cluster.watch.agentRestarts();
+        crash(2, 1);
+        assertThat(loop(2)).isEqualTo(Severity.PAGE);
+    }
+
+    @Test
+    void aFollowerThatTheQuorumNeedsPages() {
+        watch("profile: consul", 3);
+        cluster.member(1).stop();
+        cluster.run(60);
+        crash(2, 4);
+
+        assertThat(loop(2)).isEqualTo(Severity.PAGE);
+    }
+
+    @Test
+    void theOnlyWatchedVoterPages() {
+        watch("profile: etcd, parameters: {committee-size: 3}", 1);
+        cluster.member(0).set("leads", 0);
+        cluster.run(60);
+        crash(0, 4);
+
+        assertThat(loop(0)).isEqualTo(Severity.PAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"etcd", "patroni"})
+    void aStartThatEndsAnOutageCountsWhenItsMemberStopsAgain(String profile) {
+        watch("profile: " + profile, 1);
+        Member only = cluster.member(0);
+        crash(0, 3);
+        assertThat(loop(0)).isEqualTo(Severity.WARNING);
+
+        only.stop();
+        cluster.run(1);
+        assertThat(loop(0)).isEqualTo(Severity.PAGE);
+
+        only.start();
+        cluster.run(20);
+        assertThat(loop(0)).isEqualTo(Severity.PAGE);
+    }
+}
