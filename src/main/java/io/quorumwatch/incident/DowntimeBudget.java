@@ -1,6 +1,7 @@
 package io.quorumwatch.incident;
 
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ProvenDowntime;
 import io.quorumwatch.state.RestartDowntime;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.ServiceTimeline.Period;
@@ -38,18 +39,14 @@ final class DowntimeBudget {
         if (counted.size() < 2 || !isCurrent(counted.get(counted.size() - 1), state, now)) {
             return null;
         }
-        Duration lost = counted.stream().map(each -> provenLength(each, state)).reduce(Duration.ZERO, Duration::plus);
+        Duration lost = counted.stream()
+                .map(each -> ProvenDowntime.of(each.length(), state))
+                .reduce(Duration.ZERO, Duration::plus);
         Duration toleratedAtOnce =
                 state.plan().electionAllowance().plus(Interruption.provenPending(state.plan(), pageAfter));
         return lost.compareTo(budget(state.timeline(), now)) >= 0 && lost.compareTo(toleratedAtOnce) >= 0
                 ? counted.get(0).from()
                 : null;
-    }
-
-    /** At a long interval, an election that one scrape has seen is recorded as lasting until the next. */
-    private static Duration provenLength(Period downtime, ClusterState state) {
-        Duration length = downtime.length().minus(state.plan().cadence().excess());
-        return length.isNegative() ? Duration.ZERO : length;
     }
 
     /** Unseen time earns no budget: an agent that keeps pausing sees only a part of each downtime. */

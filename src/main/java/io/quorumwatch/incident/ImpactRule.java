@@ -9,6 +9,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.Split;
 import io.quorumwatch.state.StalledChain;
 import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Quorum;
@@ -43,7 +44,7 @@ final class ImpactRule {
                 members.put(member.name(), serving.label());
             }
         }
-        Impact.Service service = service(state, state.service(now), readiness);
+        Impact.Service service = service(state, readiness, now);
         Quorum quorum = state.picture(now).quorum();
         Impact.Voters voters = voters(state, quorum, now);
         // The last scrape of a survivor can still show the leader that it is about to lose.
@@ -102,23 +103,27 @@ final class ImpactRule {
                                 && check.kind() == failure.check().kind()));
     }
 
-    private static Impact.Service service(ClusterState state, Service service, Readiness readiness) {
+    private static Impact.Service service(ClusterState state, Readiness readiness, Instant now) {
         WatchPlan plan = state.plan();
-        if (!service.ready()) {
-            return service.fails() ? Impact.Service.NOT_SERVING : Impact.Service.UNKNOWN;
-        }
+        Service service = state.service(now);
         HealthPolicy policy = HealthPolicy.of(plan);
         List<String> outages = readiness.reasons().values().stream()
                 .filter(reason -> policy.meansOutage(reason) && !StalledChain.isUnconfirmed(state, reason))
                 .toList();
+        boolean stops =
+                outages.stream().anyMatch(reason -> policy.stopsService(reason) && !Split.isShownBy(reason, plan));
+        if (!service.ready()) {
+            if (!outages.isEmpty() && !stops && Split.eachSideCommits(state, now)) {
+                return Impact.Service.DATA_AT_RISK;
+            }
+            return service.fails() ? Impact.Service.NOT_SERVING : Impact.Service.UNKNOWN;
+        }
         if (outages.isEmpty()) {
             boolean doubted = readiness.reasons().values().stream()
                     .anyMatch(reason -> plan.availability(reason) == Availability.UNKNOWN
                             || StalledChain.isUnconfirmed(state, reason));
             return service.serves() && !doubted ? Impact.Service.SERVING : Impact.Service.UNKNOWN;
         }
-        return outages.stream().anyMatch(policy::stopsService)
-                ? Impact.Service.NOT_SERVING
-                : Impact.Service.DATA_AT_RISK;
+        return stops ? Impact.Service.NOT_SERVING : Impact.Service.DATA_AT_RISK;
     }
 }

@@ -14,6 +14,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.incident.diagnosis.Headlines;
 import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import io.quorumwatch.state.CheckFailure;
@@ -21,6 +22,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Link;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.state.Split;
 import io.quorumwatch.state.picture.Change;
 import io.quorumwatch.state.picture.Leadership;
 import io.quorumwatch.state.picture.Picture;
@@ -207,7 +209,9 @@ final class IncidentFacts {
     /** What a message may still have to say once the condition has cleared. */
     private Stream<IncidentFact> ofVerdict(Verdict verdict) {
         List<String> subject = Stream.ofNullable(verdict.subject()).toList();
-        if (Condition.isLossOfData(verdict.condition())) {
+        boolean split = Split.isShownBy(verdict.condition(), state.plan())
+                && HealthPolicy.of(state.plan()).addsOutage(verdict);
+        if (split || Condition.isLossOfData(verdict.condition())) {
             return Stream.of(new IncidentFact(Kind.DATA_LOST, subject, List.of(), null, verdict.condition()));
         }
         MemberCase member = file.member(verdict.subject());

@@ -40,6 +40,11 @@ final class IncidentTimer {
 
     private Totals latest = Totals.ZERO;
 
+    /** The time up to which {@link #before} counts. */
+    private Instant countedFrom = Instant.MAX;
+
+    private final UnprovenDowntime unproven = new UnprovenDowntime();
+
     private long degradedMs;
 
     /** The start of the present time with symptoms; null without any. */
@@ -122,7 +127,10 @@ final class IncidentTimer {
                 .map(verdict -> Instants.later(watchedSince, verdict.since()))
                 .min(Comparator.naturalOrder());
         startedAt = Instants.earlier(since.orElse(now), startedAt(now));
-        Totals earlier = timeline.totalsUntil(Instants.later(notBefore, onset(periods, startedAt.minus(LEAD_TIME))));
+        Instant start = Instants.later(notBefore, onset(periods, startedAt.minus(LEAD_TIME)));
+        countedFrom = Instants.earlier(countedFrom, start);
+        unproven.update(state, countedFrom);
+        Totals earlier = timeline.totalsUntil(start);
         before = before == null ? earlier : before.min(earlier);
         latest = timeline.totals();
         updatedAt = now;
@@ -158,14 +166,15 @@ final class IncidentTimer {
 
     Durations durations() {
         Totals base = Objects.requireNonNullElse(before, latest);
-        long down = restored.downMs() + latest.downMs() - base.downMs();
+        long down = restored.downMs() + Math.max(0, latest.downMs() - base.downMs() - unproven.millis());
+        int outages = latest.outages() - base.outages() - unproven.outages() - (restoredInOutage ? 1 : 0);
         long degraded =
                 restored.degradedMs() + degradedMs + (degradedSince == null ? 0 : millis(degradedSince, updatedAt));
         return new Durations(
                 down,
                 Math.max(down, degraded),
                 restored.unseenMs() + latest.unseenMs() - base.unseenMs(),
-                restored.outages() + Math.max(0, latest.outages() - base.outages() - (restoredInOutage ? 1 : 0)));
+                restored.outages() + Math.max(0, outages));
     }
 
     /** These conditions fire until their member has served for a while, which is a recovery period too. */

@@ -189,11 +189,13 @@ public final class AlertText {
         return annotations;
     }
 
-    /** A symptom can come and go during a fault that has never ended. The condition that is its cause stands for it, or else the oldest. */
+    /** A symptom can come and go during a fault that has never ended. The condition that is its cause stands for it, or else the oldest that the cause explains. */
     private static boolean keepsReturning(Incident content) {
-        String cause = content.firstCause().cause();
+        RankedCause first = content.firstCause();
+        String cause = first.cause();
         return content.conditions().stream()
                 .filter(IncidentCondition::firing)
+                .filter(each -> first.explains().isEmpty() || first.explains().contains(each.condition()))
                 .min(Comparator.comparing(
                                 (IncidentCondition each) -> !each.condition().equals(cause))
                         .thenComparing(IncidentCondition::since)

@@ -25,7 +25,7 @@ public final class ServiceTimeline {
     public static final ServiceTimeline EMPTY = new ServiceTimeline(Summary.NONE, List.of(), null);
 
     /** Members are scraped at different instants, so a handover that no client notices can look like an outage this long. */
-    private static final Duration MIN_DOWNTIME = Duration.ofSeconds(2);
+    static final Duration MIN_DOWNTIME = Duration.ofSeconds(2);
 
     private static final int MAX_PERIODS = 64;
 

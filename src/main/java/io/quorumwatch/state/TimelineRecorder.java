@@ -81,7 +81,7 @@ record TimelineRecorder(
             ClusterState cluster, Evidence evidence, Service.@Nullable Reason reason, Instant now) {
         Verdict outage = evidence == Evidence.BLIND ? null : cluster.findings().outage();
         Instant round = cluster.findings().lastRoundAt();
-        if (outage != null) {
+        if (outage != null && !Split.isShownBy(outage.condition(), cluster.plan())) {
             // A condition that returns within its recovery period keeps its first start.
             Instant since = outage.since().isBefore(reportedAt) ? now : outage.since();
             Instant from = round != null && Condition.ROUND_STALL.isOf(outage)

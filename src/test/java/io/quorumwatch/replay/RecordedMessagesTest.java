@@ -13,6 +13,8 @@ import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -274,6 +276,63 @@ class RecordedMessagesTest {
             assertThat(verdict.reason()).isEqualTo("no-signal");
             assertThat(verdict.number("participants")).isNaN();
         });
+    }
+
+    @Test
+    void aSplitWhoseSidesCommitIsNoOutage() {
+        assertThat(messagesOf("recordings/etcd/restored-on-one-host"))
+                .noneMatch(message -> message.contains("down"))
+                .first()
+                .asString()
+                .contains("kv may serve wrong data: etcd-2 is in another cluster");
+    }
+
+    @Test
+    void theResolutionOfASplitKeepsItsRisk() {
+        assertThat(messagesOf("recordings/patroni/promoted-by-hand"))
+                .last()
+                .asString()
+                .contains("has recovered", "only one side of the split accepted may be lost");
+    }
+
+    @Test
+    void aPageForShortOutagesKeepsTheirStep() throws IOException {
+        Path directory = Path.of("src/test/resources/recordings/zipnet/leader-flaps-modelled");
+        // With a shorter period, the same elections cost enough to page.
+        String config = Files.readString(directory.resolve(RecordingFiles.CONFIG))
+                .replace("round-period: 3s", "round-period: 1s500ms")
+                .replace("fold-deadline: 2s", "fold-deadline: 1s");
+        Replay replay = new Replay(List.of(VirtualWatch.config(config)), Profiles.load(), Replay.Sight.PAGES);
+        replay.showMessages(message -> messages.add(message.text()));
+        replay.play(directory, change -> {});
+
+        assertThat(messages)
+                .filteredOn(message -> message.contains("(page)"))
+                .isNotEmpty()
+                .allMatch(message -> message.contains("Read the logs of the recent leaders"));
+    }
+
+    @Test
+    void aFirstStallDoesNotKeepReturningBecauseABondDid() {
+        assertThat(messagesOf("recordings/zipnet/one-after-another-modelled"))
+                .filteredOn(message -> message.contains("server-3 is submitting no partials"))
+                .isNotEmpty()
+                .noneMatch(message -> message.contains("keeps returning"));
+    }
+
+    @Test
+    void theDcsIsTheNextCheckWhenNoReplicaIsPromoted() {
+        assertThat(messagesOf("recordings/patroni/dcs-disk-stalls").get(0))
+                .contains("there is no primary", "check that the DCS accepts writes");
+    }
+
+    @Test
+    void theTitleNamesTheMemberOfTheStep() {
+        assertThat(messagesOf("recordings/patroni/stalled-disk-follower")
+                        .get(0)
+                        .lines()
+                        .findFirst())
+                .hasValueSatisfying(title -> assertThat(title).contains("m2").doesNotContain("m0"));
     }
 
     private List<String> messagesOf(String recording) {

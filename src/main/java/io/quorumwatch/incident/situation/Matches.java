@@ -119,7 +119,8 @@ public final class Matches {
         return outage
                 && (scene.canStopService(finding)
                         || finding.is(Cause.UNKNOWN)
-                        || finding.is(Condition.LEADER_ABSENT.key()));
+                        || finding.is(Condition.LEADER_ABSENT.key())
+                        || (finding.is(Condition.OUTAGES_REPEATED.key()) && scene.isBetweenOutages()));
     }
 
     private Stream<Verdict> unaccounted(Candidate finding) {

@@ -389,6 +389,11 @@ public record Scene(
         return impact == null ? file.state().service(now).fails() : impact.service() == Impact.Service.NOT_SERVING;
     }
 
+    /** Whether the cluster is ready now, so that only the sum of its short outages can page. */
+    boolean isBetweenOutages() {
+        return !isDown() && file.state().service(now).ready();
+    }
+
     private boolean lacksLeader() {
         return isDown()
                 && file.plan().serviceNeeds().leader()

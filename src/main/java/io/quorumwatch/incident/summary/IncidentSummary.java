@@ -112,8 +112,17 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                         || (each.firing() && (!each.recovering() || each.severity() == Severity.CRITICAL)))
                 .map(IncidentCondition::condition)
                 .filter(this::threatensData);
-        Stream<String> losses = facts().facts(Set.of(Kind.DATA_LOST)).flatMap(fact -> Stream.ofNullable(fact.detail()));
-        return Stream.concat(losses, threats).distinct();
+        return Stream.concat(pastRisks().filter(Condition::isLossOfData), threats)
+                .distinct();
+    }
+
+    /** Whether several sides may have accepted writes during this incident. */
+    boolean hadSplit() {
+        return pastRisks().anyMatch(condition -> !Condition.isLossOfData(condition));
+    }
+
+    private Stream<String> pastRisks() {
+        return facts().facts(Set.of(Kind.DATA_LOST)).flatMap(fact -> Stream.ofNullable(fact.detail()));
     }
 
     private boolean threatensData(String condition) {

@@ -287,7 +287,8 @@ public final class MessageComposer {
                 .filter(each -> leading.explainsOutage() && each.proven() && !each.explainsOutage())
                 .forEach(each -> others.addAll(each.subjects()));
         leading.subjects().forEach(others::remove);
-        Optional<String> observed = observations.except(others).stream().findFirst();
+        Optional<String> observed =
+                observations.except(others).stream().findFirst().map(this::aboutMemberOfStep);
         List<String> unstated = summary.unstatedSymptoms()
                 .filter(each -> leading.explains().isEmpty() || leading.explains(each))
                 .map(IncidentCondition::condition)
@@ -299,6 +300,22 @@ public final class MessageComposer {
         return (unstated.contains(leading.cause()) ? Optional.of(describe(leading.cause())) : observed)
                 .or(() -> unstated.stream().findFirst().map(this::describe))
                 .orElseGet(this::lastResort);
+    }
+
+    /** While the cluster serves, the last row's step is about the one member that dropped out. The title must not name only others. */
+    private String aboutMemberOfStep(String clause) {
+        List<String> dropped = incident.conditions().stream()
+                .filter(each -> each.firing() && each.condition().equals(Condition.MEMBER_NOT_SERVING.key()))
+                .flatMap(each -> Stream.ofNullable(each.subject()))
+                .toList();
+        Impact impact = incident.impact();
+        boolean aboutOthers = leading.row().equals("observed")
+                && impact != null
+                && impact.service() == Service.SERVING
+                && dropped.size() == 1
+                && !impact.members().isEmpty()
+                && !impact.members().containsKey(dropped.get(0));
+        return aboutOthers ? dropped.get(0) + " failed to serve its clients earlier" : clause;
     }
 
     private String lastResort() {
@@ -380,6 +397,9 @@ public final class MessageComposer {
         String faults = losses.isEmpty()
                 ? (members.isEmpty() && summary.durations().downMs() == 0 ? lastFault : members)
                 : members + " The alert was: " + String.join("; ", losses) + ".";
+        if (losses.isEmpty() && summary.hadSplit()) {
+            faults += " Writes that only one side of the split accepted may be lost.";
+        }
         return (faults + " " + summary.facts().outcome()).strip();
     }
 

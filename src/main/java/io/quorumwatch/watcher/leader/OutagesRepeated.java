@@ -7,6 +7,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ProvenDowntime;
 import io.quorumwatch.state.RestartDowntime;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.watcher.rule.Rule;
@@ -46,7 +47,7 @@ final class OutagesRepeated implements Rule {
                         .number(
                                 "down_seconds",
                                 outages.stream()
-                                                .map(ServiceTimeline.Period::length)
+                                                .map(outage -> ProvenDowntime.of(outage.length(), state))
                                                 .reduce(Duration.ZERO, Duration::plus)
                                                 .toMillis()
                                         / 1e3)

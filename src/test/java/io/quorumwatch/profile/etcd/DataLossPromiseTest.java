@@ -35,6 +35,8 @@ public class DataLossPromiseTest {
             "history-diverging",
             "restored-apart",
             "history-diverging",
+            "restored-on-one-host",
+            "history-diverging",
             "power-cut-restored",
             "history-lost");
 
