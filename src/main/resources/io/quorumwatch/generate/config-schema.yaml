@@ -82,7 +82,7 @@ authorization:
 
 tls:
   keys:
-    ca-file: {is: text, description: "PEM certificates to trust instead of the system trust store."}
+    ca-file: {is: text, description: "PEM certificates to trust instead of Java's trust store."}
     cert-file: {is: text, description: "PEM client certificate. Needs key-file."}
     key-file: {is: text, description: "Unencrypted PEM key of the client certificate."}
     server-name: {is: text, description: "Name expected in the server's certificate."}

@@ -92,7 +92,6 @@ class ReferenceTablesTest {
         List<String> failures = Files.readString(Path.of("src/docs/reference/alerting.md"))
                 .lines()
                 .dropWhile(line -> !line.equals("## Failures of the agent"))
-                .takeWhile(line -> !line.equals("## Heartbeat"))
                 .filter(line -> line.startsWith("| `"))
                 .toList();
         RuleSet agent =

@@ -67,7 +67,13 @@ class FirstAlertIT {
             URI agent = tutorial.server(9745);
             awaitReadiness("etcd-2", agent, true);
 
-            tutorial.run("kill -9", 0);
+            assertThat(tutorial.run("curl -i 127", 0)).contains("200 OK");
+            Eventually.passes(
+                    "one failure is tolerated",
+                    Waiting.LIMIT,
+                    () -> assertThat(tutorial.run("curl -s", 0)).endsWith(" 1.0"));
+
+            tutorial.run("rm etcd-2.pid", 0);
             JsonNode alert = awaitAlertAsPrinted(tutorial, open);
             Eventually.passes(
                     "explain prints what the tutorial shows",
@@ -90,6 +96,12 @@ class FirstAlertIT {
                     .content()
                     .contains("agent_started")
                     .doesNotContain(PASSWORD);
+
+            tutorial.run("rm etcd-3.pid", 0);
+            Eventually.passes(
+                    "the probe fails",
+                    Waiting.LIMIT,
+                    () -> assertThat(tutorial.run("/health/kv?pretty", 0)).contains("503 Service", "no-leader"));
 
             tutorial.run("kill $(cat", 0);
             assertThat(tutorial.blocksNotRun()).isEmpty();

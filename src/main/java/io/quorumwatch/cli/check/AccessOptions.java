@@ -12,7 +12,7 @@ final class AccessOptions {
     @Option(
             names = "--ca-file",
             paramLabel = "FILE",
-            description = "CA certificates (PEM) to trust; default: system trust store")
+            description = "CA certificates (PEM) to trust; default: Java's trust store")
     private @Nullable Path caFile;
 
     @Option(names = "--cert-file", paramLabel = "FILE", description = "Client certificate (PEM)")
