@@ -2,7 +2,6 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -84,7 +83,7 @@ public final class Delivery {
     Long sentNanos;
 
     /** How long each difference from the latest message must last to be news. */
-    private Map<String, Duration> waits = Map.of();
+    private Map<String, NewsRule.Wait> waits = Map.of();
 
     /** Since when its alert says that the cluster is down, without paging. */
     private @Nullable Long downSinceNanos;
@@ -259,7 +258,7 @@ public final class Delivery {
 
         return waits.entrySet().stream()
                 .filter(wait -> nanos - differsSinceNanos.getOrDefault(wait.getKey(), nanos)
-                        >= wait.getValue().toNanos())
+                        >= wait.getValue().duration().toNanos())
                 .map(Map.Entry::getKey)
                 .toList();
     }

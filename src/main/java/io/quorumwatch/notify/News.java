@@ -68,12 +68,10 @@ public record News(Set<String> current, Set<String> latest, List<String> earlier
                 .toList();
     }
 
-    /** Whether a disruptive step no longer applies. A restart that the message did not show is left out, since it needs an approval anyway. */
+    /** Whether a disruptive step no longer applies. */
     public boolean withdrawsStep() {
         return latest.stream()
-                .anyMatch(key -> Statement.kindOf(key) == Statement.DISRUPTIVE_STEP
-                        && !current.contains(key)
-                        && !SituationStatements.isImpliedRestart(key, this));
+                .anyMatch(key -> Statement.kindOf(key) == Statement.DISRUPTIVE_STEP && !current.contains(key));
     }
 
     /** Whether the latest message made a statement of this kind that still holds. */

@@ -8,13 +8,12 @@ import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
-import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.incident.diagnosis.Cause;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -25,19 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The one rule for what is news: a {@link Statement} that differs from the receiver's latest message, once it has differed for long enough.
  * Changes that belong together then share a message, and a change that reverts in time needs none. Pure.
  *
- * <table>
- * <caption>How long a difference must last</caption>
- * <tr><td>No wait<td>A page, a higher severity, a page's first outage, cause or action, the withdrawal of a destructive step, a resolution
- * <tr><td>{@link #GATHERING}<td>A new warning, an outage, another proven cause, failed member or risk to data, an action that protects data
- * <tr><td>{@link #CONFIRMATION}<td>Service returns or is in doubt, a lower severity, a condition without a proven cause, any other new step
- * <tr><td>{@link #STABILITY}<td>Lost sight of an outage, a fault that has ended, a recent failure or action that returns
- * </table>
- *
- * <p>A new guess, or a symptom that comes or goes, is no news. A person gets only what changes their work: a higher severity, an outage, a
- * further failed member, a risk to data, a new action, a withdrawn disruptive step, and the end of an outage, a page or the incident.
- * Another situation counts only if it comes so {@linkplain #LATER_FAULT late} that it is another fault, or if it is the
- * first proven cause after a step that only said to read a log. Where an update wakes nobody, a person also gets the step that remains when
- * the member of the previous one has returned.
+ * <p>This class derives the statements. {@link NewsRow} lists which differences count, and how long each must last.
  *
  * @param everyChange whether the receiver gets every change at once, because it groups and delays them by itself
  * @param forPeople whether the receiver shows only the short message
@@ -66,11 +53,9 @@ record NewsRule(
     static final Duration LATER_FAULT = Duration.ofMinutes(10);
 
     /** By then its own scrapes show whether a member that has just gone is only restarting. */
-    private static final Duration NEXT_SCRAPES = Duration.ofSeconds(3);
+    static final Duration NEXT_SCRAPES = Duration.ofSeconds(3);
 
     private static final String TYPED = Statement.TYPED.key("");
-
-    private static final String GENERAL_STEP = Statement.FIRST_STEP.key(Cause.UNKNOWN);
 
     private static final String CHANGED = Statement.CHANGED.key("");
 
@@ -174,123 +159,32 @@ record NewsRule(
                         outage.escalatedAt(), earlier == null || !earlier.open() ? null : earlier.escalatedAt());
     }
 
-    /** Returns how long each difference from the latest message must last to be news. */
-    Map<String, Duration> waits(Alert alert) {
+    /**
+     * A difference that is news once it has lasted.
+     *
+     * @param reportsFault whether it is the beginning of a fault, and not its end, its cause or its step
+     */
+    record Wait(NewsRow row, Duration duration, boolean reportsFault) {}
+
+    /** Returns the wait of each difference from the latest message that can become news. */
+    Map<String, Wait> waits(Alert alert) {
         News news = alert.news();
-        Map<String, Duration> waits = new HashMap<>();
-        boolean knowsFault = forPeople
-                && !news.latest().isEmpty()
-                && alert.content().at().isBefore(alert.firedAt().plus(LATER_FAULT));
+        Map<String, Wait> waits = new HashMap<>();
         for (String key : news.differences()) {
             Statement kind = Statement.kindOf(key);
-            if (kind != null && !(knowsFault && Statement.OF_DIAGNOSIS.contains(kind))) {
+            if (kind != null) {
                 // The step that remains must itself have lasted, so another one starts the wait again.
-                waits.compute(
-                        kind == Statement.AWAITED ? key + SituationStatements.presentStep(news) : key,
-                        (same, none) -> news.current().contains(key)
-                                ? afterBeginning(kind, key, alert)
-                                : afterEnd(kind, key, alert));
+                String timed = kind == Statement.AWAITED ? key + SituationStatements.presentStep(news) : key;
+                waitOf(new Difference(this, alert, kind, key)).ifPresent(wait -> waits.put(timed, wait));
             }
         }
         return waits;
     }
 
-    private @Nullable Duration afterBeginning(Statement kind, String key, Alert alert) {
-        News news = alert.news();
-        if (news.current().contains(Statement.ROUTINE.key(key))) {
-            return kind == Statement.MEMBER ? absenceGrace : null;
-        }
-        boolean pages = news.current().contains(Statement.SEVERITY.key(Severity.PAGE.word()));
-        boolean returns = news.earlier().contains(key);
-        boolean first = news.latest().isEmpty();
-        return switch (kind) {
-            case SEVERITY -> first && !pages ? firstWarning(alert) : Duration.ZERO;
-            case PAGE, CHANGED -> Duration.ZERO;
-            case ABSENT_AGAIN -> returns ? STABILITY : Duration.ZERO;
-            case OUTAGE -> {
-                if (!pages) {
-                    yield Outages.isAboutToPage(alert.content()) ? OUTAGE_PAGE_WITHIN : GATHERING;
-                }
-                // A person who has read "may not be serving" is waiting for the answer.
-                yield news.lastSaid(forPeople ? Statement.OUTAGE : Statement.NOT_PROVEN) ? GATHERING : Duration.ZERO;
-            }
-            case NOT_PROVEN -> forPeople && !first ? null : CONFIRMATION;
-            case LINGERING -> absenceGrace;
-            case CAUSE -> {
-                if (returns) {
-                    yield news.stillSays(Statement.OUTAGE) && !news.lastSaid(Statement.CAUSE) ? GATHERING : STABILITY;
-                }
-                yield first ? null : pages && !news.lastSaid(Statement.CAUSE) ? Duration.ZERO : GATHERING;
-            }
-            case MEMBER, DATA -> first ? null : returns ? STABILITY : GATHERING;
-            case UNEXPLAINED -> first ? null : returns ? STABILITY : CONFIRMATION;
-            case ACTION -> {
-                if (SituationStatements.repeatsStep(key, news)) {
-                    yield null;
-                }
-                if (SituationStatements.followsFromStop(key, news)) {
-                    yield NEXT_SCRAPES;
-                }
-                if (first || returns) {
-                    yield first ? null : STABILITY;
-                }
-                if (SituationStatements.followsFromRestart(key, news)) {
-                    yield STABILITY;
-                }
-                if (pages && !news.lastSaid(Statement.ACTION)) {
-                    yield SituationStatements.continuesProcedure(key, news) ? GATHERING : Duration.ZERO;
-                }
-                boolean furtherFault = news.adds(Statement.MEMBER) || (pages && news.adds(Statement.CAUSE));
-                yield furtherFault || SituationStatements.protectsData(key, news) ? GATHERING : CONFIRMATION;
-            }
-            // A page that could only say "is down" has given the person nothing to work on yet.
-            case FIRST_STEP ->
-                news.stillSays(Statement.OUTAGE) && news.latest().contains(GENERAL_STEP) ? GATHERING : null;
-            case DISRUPTIVE_STEP, LOG_STEP, STOPPED, NO_FAULT, ROUTINE, TYPED, ABSENT, AWAITED -> null;
-        };
-    }
-
-    /** A warning whose symptoms are already gone waits longer, because its resolution says more. */
-    private Duration firstWarning(Alert alert) {
-        if (everyChange || alert.cluster().equals(ClusterConfig.AGENT)) {
-            return Duration.ZERO;
-        }
-        boolean present = alert.content().conditions().stream()
-                .anyMatch(each -> each.firing() && (each.flapping() || !each.recovering()));
-        return present ? GATHERING : GATHERING.plus(CONFIRMATION);
-    }
-
-    private @Nullable Duration afterEnd(Statement kind, String key, Alert alert) {
-        News news = alert.news();
-        // With nothing left to do, a person can wait for the resolution a little longer.
-        Duration confirmation = news.current().contains(GENERAL_STEP) ? CONFIRMATION.multipliedBy(2) : CONFIRMATION;
-        return switch (kind) {
-            case DISRUPTIVE_STEP ->
-                SituationStatements.mayBeUnderWay(key, news, alert.content()) ? NEXT_SCRAPES : Duration.ZERO;
-            case OUTAGE -> news.stillSays(Statement.NOT_PROVEN) ? (forPeople ? null : STABILITY) : confirmation;
-            case SEVERITY ->
-                forPeople && key.equals(Statement.SEVERITY.key(Severity.CRITICAL.word())) ? null : confirmation;
-            case PAGE, NOT_PROVEN -> confirmation;
-            case CAUSE, MEMBER, UNEXPLAINED -> forPeople ? null : STABILITY;
-            case AWAITED ->
-                quietUpTo != null
-                                && alert.severity().compareTo(quietUpTo) <= 0
-                                && SituationStatements.leavesAnotherStep(key, news)
-                        ? CONFIRMATION
-                        : null;
-            case LOG_STEP -> SituationStatements.hasFirstProvenCause(news) ? GATHERING : null;
-            case CHANGED,
-                    STOPPED,
-                    NO_FAULT,
-                    ABSENT,
-                    ABSENT_AGAIN,
-                    LINGERING,
-                    FIRST_STEP,
-                    ACTION,
-                    DATA,
-                    ROUTINE,
-                    TYPED -> null;
-        };
+    private static Optional<Wait> waitOf(Difference difference) {
+        boolean fault = difference.begins() && Statement.OF_FAULTS.contains(difference.kind());
+        return NewsRow.of(difference)
+                .flatMap(row -> row.waitOf(difference).map(duration -> new Wait(row, duration, fault)));
     }
 
     /** Whether a condition has outlasted the window that silenced it. */

@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
@@ -10,10 +11,12 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
+import io.quorumwatch.state.Serving;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -120,23 +123,38 @@ final class SituationStatements {
                         && !news.current().contains(Statement.ROUTINE.key(cause)));
     }
 
-    /** The disruptive steps that would restart the members which are down, stop the fenced ones, or stop or restart those that have just restarted. */
+    /** The disruptive steps that would restart the members which are down, stop the fenced ones, or restart those that have just restarted. */
     static Stream<String> carriedOut(Incident content) {
-        Instant recently = content.at().minus(NewsRule.CONFIRMATION);
         List<Action> done = new ArrayList<>();
         for (IncidentFact fact : content.facts()) {
             if (fact.kind() == IncidentFact.Kind.FENCED) {
                 done.add(Action.of(Action.Kind.STOP, fact.members()));
-            } else if (fact.kind() == IncidentFact.Kind.RESTARTED
-                    && fact.since() != null
-                    && fact.since().isAfter(recently)) {
+            } else if (fact.kind() == IncidentFact.Kind.RESTARTED && isRecent(fact, content)) {
                 done.add(Action.of(Action.Kind.RESTART, fact.members()));
-                done.add(Action.of(Action.Kind.STOP, fact.members()));
             }
         }
         return Stream.concat(
                 restartsUnderWay(content),
                 done.stream().flatMap(SituationStatements::describe).map(Statement.DISRUPTIVE_STEP::key));
+    }
+
+    private static boolean isRecent(IncidentFact fact, Incident content) {
+        return fact.since() != null && fact.since().isAfter(content.at().minus(NewsRule.CONFIRMATION));
+    }
+
+    /** Whether the disruptive step stops a member that has restarted and does not serve yet. A former leader can come up as a second one. */
+    static boolean stopsRestartingMember(String key, Incident content) {
+        Impact impact = content.impact();
+        Map<String, String> failing = impact == null ? Map.of() : impact.members();
+        return content.facts().stream()
+                .filter(fact -> fact.kind() == IncidentFact.Kind.RESTARTED)
+                .flatMap(fact -> fact.members().stream()
+                        .filter(failing::containsKey)
+                        .filter(member -> isRecent(fact, content)
+                                || Serving.Reason.STARTING.word().equals(failing.get(member))))
+                .flatMap(member -> describe(Action.of(Action.Kind.STOP, List.of(member))))
+                .map(Statement.DISRUPTIVE_STEP::key)
+                .anyMatch(key::equals);
     }
 
     /** The disruptive steps that would restart the members which are down. */
@@ -177,16 +195,6 @@ final class SituationStatements {
                         .allMatch(fact -> fact.since() != null && fact.since().isAfter(recently));
     }
 
-    /** Whether the statement asks to start a member that has merely stopped, and whose restart an earlier message asked for. */
-    static boolean followsFromRestart(String key, News news) {
-        String start = Statement.ACTION.key(describe(Action.Kind.START, List.of()));
-        return key.startsWith(start)
-                && news.current().contains(Statement.FIRST_STEP.key(Cause.MEMBER_STOPPED))
-                && news.earlier()
-                        .contains(Statement.ACTION.key(describe(Action.Kind.RESTART, List.of()))
-                                + key.substring(start.length()));
-    }
-
     /** Whether the statement is a command of the procedure that the latest message began. Its reader may be running it already. */
     static boolean continuesProcedure(String key, News news) {
         return key.startsWith(RUN) && news.stillSays(Statement.FIRST_STEP);
@@ -208,10 +216,11 @@ final class SituationStatements {
                 || PROTECTIVE_COMMANDS.stream().anyMatch(command -> key.startsWith(RUN + command));
     }
 
-    /** Whether the latest message gave the same step, and asked to run this command for other members. A further failure is news by itself. */
+    /** Whether the latest message gave the same step, and asked to run this command, which protects no data, for other members. A further failure is news by itself. */
     static boolean repeatsStep(String key, News news) {
         int endOfCommand = key.indexOf(' ', RUN.length());
         return continuesProcedure(key, news)
+                && !protectsData(key, news)
                 && endOfCommand > 0
                 && news.latest().stream()
                         .anyMatch(said -> said.startsWith(key.substring(0, endOfCommand + 1))

@@ -68,6 +68,9 @@ public enum Statement {
     /** The kinds that only explain a fault, and so change nothing in the work of a person who knows of it. */
     static final Set<Statement> OF_DIAGNOSIS = Set.of(CAUSE, UNEXPLAINED, LINGERING, ABSENT_AGAIN);
 
+    /** The kinds that report a fault, and not its cause or its step. */
+    static final Set<Statement> OF_FAULTS = Set.of(SEVERITY, OUTAGE, NOT_PROVEN, MEMBER, DATA, UNEXPLAINED, LINGERING);
+
     /** Returns the key under which this statement about the subject is compared and stored. */
     public String key(String subject) {
         return name() + ":" + subject;
