@@ -73,7 +73,11 @@ public record IncidentFact(
         /** The member was stopped for the cause in the detail, which a plain start would bring back. It has not rejoined since. The peers led beside it. */
         FENCED,
         /** A scrape or check has rejected their certificate, with the error in the detail. */
-        CERTIFICATE_REJECTED;
+        CERTIFICATE_REJECTED,
+        /** A threshold rule fires for them. The detail begins with its condition, and has the worst value and the limit. */
+        THRESHOLD,
+        /** The condition in the detail was firing, and has no verdict yet after a reload or a restart of the agent. */
+        NOT_EVALUATED;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {

@@ -67,7 +67,7 @@ final class ExplainCommand implements Callable<Integer> {
             }
         }
         if (!found && wanted != null) {
-            if (answer(wanted)) {
+            if (answer(wanted, incidents)) {
                 return ExitCode.OK;
             }
 
@@ -80,13 +80,13 @@ final class ExplainCommand implements Callable<Integer> {
             print(superseding.body());
         } else if (!found && !format.isJson()) {
             console.out().println("No open incidents.");
-            answerAll();
+            answerAll(incidents);
         }
         return ExitCode.OK;
     }
 
     /** Prints the answers of a cluster without an incident, and returns whether there is such a cluster. */
-    private boolean answer(String cluster) {
+    private boolean answer(String cluster, JsonNode incidents) {
         AgentAddress.Reply reply = AnswerText.request(agent, cluster);
         if (reply.status() == 503) {
             throw CommandFailure.failed(reply.error());
@@ -95,14 +95,14 @@ final class ExplainCommand implements Callable<Integer> {
             return false;
         }
         if (format.isJson()) {
-            console.out().println(((ObjectNode) reply.body()).retain("name", "answers"));
+            console.out().println(((ObjectNode) reply.body()).retain("name", "answers", "waiting", "notifier"));
         } else {
-            printAnswers(cluster + " has no open incident.", reply.body());
+            printAnswers(cluster + " has no open incident.", reply.body(), incidents);
         }
         return true;
     }
 
-    private void answerAll() {
+    private void answerAll(JsonNode incidents) {
         JsonNode clusters = agent.get("/api/v1/clusters").body().path("clusters");
         if (clusters.size() > MAX_ANSWERED_CLUSTERS) {
             console.out().println("For the answers of one cluster, run: quorumwatch explain CLUSTER");
@@ -111,13 +111,15 @@ final class ExplainCommand implements Callable<Integer> {
         for (JsonNode cluster : clusters) {
             String name = cluster.path("name").asText();
             console.out().println();
-            printAnswers(name, AnswerText.request(agent, name).body());
+            printAnswers(name, AnswerText.request(agent, name).body(), incidents);
         }
     }
 
-    private void printAnswers(String heading, JsonNode details) {
+    private void printAnswers(String heading, JsonNode details, JsonNode incidents) {
         console.out().println(heading);
         AnswerText.lines(details, Colour.ofProcess()).forEach(console.styledOut()::println);
+        DeliveryText.sections(details).forEach(console.out()::println);
+        DeliveryText.latestIncident(incidents, details.path("name").asText()).forEach(console.out()::println);
     }
 
     private static boolean open(JsonNode incident) {
@@ -141,6 +143,7 @@ final class ExplainCommand implements Callable<Integer> {
             console.out().println(incident);
         } else {
             new IncidentText(console.styledOut(), Colour.ofProcess()).whole(TerminalText.escape(incident), allCauses);
+            DeliveryText.sections(incident).forEach(console.out()::println);
             RecoverCommand.suggestion(agent, incident).forEach(console.out()::println);
         }
     }

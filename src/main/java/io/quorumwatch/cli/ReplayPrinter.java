@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.JsonLines;
+import io.quorumwatch.notify.Reason;
 import io.quorumwatch.replay.AdviceChange;
 import io.quorumwatch.replay.HealthChange;
 import io.quorumwatch.replay.SentMessage;
@@ -68,7 +69,13 @@ final class ReplayPrinter {
     }
 
     void sent(SentMessage message) {
-        print("message", message.at(), message.watched(), Map.of("text", message.text()), "message: " + message.text());
+        Reason reason = message.reason();
+        print(
+                "message",
+                message.at(),
+                message.watched(),
+                Map.of("text", message.text(), "reason", reason.key()),
+                "message: " + message.text() + "\nReason: " + reason.key() + ". " + reason.sentence());
     }
 
     private void print(String kind, Instant at, String cluster, Map<String, Object> fields, String text) {

@@ -182,6 +182,8 @@ final class StatusCommand implements Callable<Integer> {
         } else {
             text(
                     TerminalText.escape(health),
+                    TerminalText.escape(
+                            selected == null || file != null ? health : optional(asked, AgentFailures.PATH)),
                     TerminalText.escape(select(incidents, "watched")),
                     TerminalText.escape(select(clusters, "name")));
             if (selected != null) {
@@ -247,7 +249,7 @@ final class StatusCommand implements Callable<Integer> {
         }
     }
 
-    private void text(JsonNode health, JsonNode incidents, JsonNode clusters) {
+    private void text(JsonNode health, JsonNode agentHealth, JsonNode incidents, JsonNode clusters) {
         Colour colour = Colour.ofProcess();
         if (watch && LogFormat.onTerminal()) {
             console.out().print(FROM_THE_TOP);
@@ -264,7 +266,13 @@ final class StatusCommand implements Callable<Integer> {
             }
         });
         new ClusterText(console.styledOut(), colour).all(clusters);
-        List<Map.Entry<String, JsonNode>> unready = unready(health);
+        DeliveryText.brief(clusters).forEach(console.out()::println);
+        unready(agentHealth).stream()
+                .filter(component -> AgentFailures.isAlwaysShown(component.getKey()))
+                .forEach(component -> printComponent(component.getKey(), component.getValue(), colour));
+        List<Map.Entry<String, JsonNode>> unready = unready(health).stream()
+                .filter(component -> !AgentFailures.isAlwaysShown(component.getKey()))
+                .toList();
         if (components) {
             unready.forEach(component -> printComponent(component.getKey(), component.getValue(), colour));
         } else if (unready.stream()
@@ -280,7 +288,7 @@ final class StatusCommand implements Callable<Integer> {
         console.styledOut()
                 .println("  " + colour.of(component.path("status").asText()) + "  " + name + "  "
                         + describe(component.path("reason").asText()) + "  since "
-                        + component.path("since").asText());
+                        + component.path("since").asText() + AgentFailures.error(name, component));
     }
 
     /** A condition keeps its key, which its alert and the configuration also use. */

@@ -353,7 +353,7 @@ public final class IncidentLifecycle {
                 null,
                 impact,
                 timer.durations(),
-                facts,
+                barrier.call(FACT_SELECTION, () -> new ConditionFacts(file.plan()).addTo(facts, active), () -> facts),
                 null,
                 outage.since(before == null ? now : before.openedAt()),
                 advice.situations());

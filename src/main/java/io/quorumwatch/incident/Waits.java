@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Decides which of a cluster's firing conditions count yet. The incident, the metrics and the routine work of the notifier all read its
+ * Decides which of a cluster's firing conditions count yet. The incident, the metrics and the list of waiting messages all read its
  * result. The first stage that delays a condition decides it. Not thread-safe.
  */
 final class Waits {

@@ -136,7 +136,7 @@ public record AlertRules(
         return (open.severity().pages() && planned.severity().pages()) || reports(open, planned);
     }
 
-    private static boolean reports(Alert open, IncidentCondition condition) {
+    static boolean reports(Alert open, IncidentCondition condition) {
         return open.content().conditions().stream()
                 .anyMatch(each -> each.topic().equals(condition.topic()));
     }

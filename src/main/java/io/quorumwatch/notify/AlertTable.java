@@ -81,7 +81,7 @@ public final class AlertTable {
 
     /** Returns the keys of the alert's differences from its latest message that have lasted long enough to be news. */
     public List<String> dueNews(Delivery delivery) {
-        return delivery.dueNews(nanos.getAsLong());
+        return delivery.newsTimer.due(nanos.getAsLong());
     }
 
     /** Gives the alert a new revision if it has news that is due. */
@@ -93,12 +93,15 @@ public final class AlertTable {
     public void reviseIfDue(Delivery delivery, UnaryOperator<Alert> change) {
         List<String> due = dueNews(delivery);
         if (!due.isEmpty()) {
+            NewsRule.Wait leading =
+                    delivery.newsTimer.leading(nanos.getAsLong()).orElseThrow();
             // Every agent saw the alert open at the same time, so they agree on its first message.
             Instant changedAt = delivery.isUnannounced()
                     ? delivery.alert.firedAt()
                     : delivery.alert.content().at();
             Alert alert = change.apply(delivery.alert);
             replace(delivery, alert.withNews(alert.news().forgetting(due)).revised(changedAt));
+            delivery.sendFor(leading.row(), leading.duration());
         }
     }
 
@@ -128,6 +131,9 @@ public final class AlertTable {
             if (before.revision() == delivery.delivered) {
                 delivery.revisedNanos = nanos.getAsLong();
             }
+            if (before.severity() != next.severity() || before.resolved() != next.resolved()) {
+                delivery.forgetReason();
+            }
             // A failing message must not regain the first place with every change of its text.
             if (delivery.rejection != null
                     || before.severity() != next.severity()
@@ -149,6 +155,7 @@ public final class AlertTable {
     public void remind(Delivery delivery, Instant at) {
         replace(delivery, delivery.alert.revised(at));
         delivery.reminds = true;
+        delivery.sendFor(DeliveryReason.REMINDER);
     }
 
     /** Returns a delivery to the current destination, which is not in the table until it is saved. */
@@ -194,5 +201,6 @@ public final class AlertTable {
         delivery.opened = false;
         delivery.expiresAt = null;
         replace(delivery, delivery.alert.revised(now));
+        delivery.sendFor(DeliveryReason.NEW_DESTINATION);
     }
 }

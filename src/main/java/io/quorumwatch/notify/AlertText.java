@@ -11,6 +11,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
+import io.quorumwatch.incident.summary.ThresholdText;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -135,9 +136,10 @@ public final class AlertText {
 
     private static Message message(IncidentSummary summary, String note, @Nullable Incident previous) {
         MessageComposer composer = new MessageComposer(summary);
-        return previous == null
+        Message message = previous == null
                 ? composer.compose(note)
                 : composer.composeUpdate(note, previous, !thread(previous).equals(thread(summary.incident())));
+        return ThresholdText.addTo(message, summary.incident(), previous);
     }
 
     /** Identifies the messages that belong together. Each outage, and each escalation of one, starts a new thread. */

@@ -25,7 +25,8 @@ final class CauseStatements {
         return causes.isEmpty() ? List.of(content.firstCause()) : causes;
     }
 
-    static Set<String> of(Incident content, ConditionLookup lookup) {
+    /** Returns the statements; {@code known} are those of the latest message. */
+    static Set<String> of(Incident content, Set<String> known, ConditionLookup lookup) {
         Set<String> keys = new HashSet<>();
         for (IncidentCondition each : content.conditions()) {
             if (each.unplanned() && !each.recovering() && !content.causeOf(each).proven()) {
@@ -37,6 +38,10 @@ final class CauseStatements {
             boolean unmarked = cause.headline() == null && !cause.cause().equals(RankedCause.UNKNOWN);
             if (cause.disruptive() || (unmarked && lookup.mayBeDestructive(cause.next()))) {
                 disruptions(cause).map(Statement.DISRUPTIVE_STEP::key).forEach(keys::add);
+            }
+            if (SituationStatements.awaitsVerdict(cause.explains(), content)) {
+                String steps = Statement.DISRUPTIVE_STEP.key(cause.cause() + " ");
+                known.stream().filter(key -> key.startsWith(steps)).forEach(keys::add);
             }
             if (cause.proven() && !cause.recovered() && !cause.cause().equals(Cause.PLANNED_WORK)) {
                 keys.add(Statement.CAUSE.key(cause.cause()));

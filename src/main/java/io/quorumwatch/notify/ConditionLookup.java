@@ -33,8 +33,11 @@ public record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
 
     /** A condition without a definition, such as a rule removed by a reload, goes to on-call instead of being dropped. */
     Audience audience(IncidentCondition condition) {
-        ConditionSpec spec =
-                plan == null ? Condition.ofKey(condition.condition()) : plan.condition(condition.condition());
+        return audience(condition.condition());
+    }
+
+    Audience audience(String condition) {
+        ConditionSpec spec = plan == null ? Condition.ofKey(condition) : plan.condition(condition);
         return spec == null ? Audience.ON_CALL : spec.audience();
     }
 

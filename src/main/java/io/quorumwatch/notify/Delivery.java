@@ -2,9 +2,8 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +13,9 @@ public final class Delivery {
 
     /** After a start or a long pause, this is enough to evaluate a cluster and to outlast its recovery periods. */
     public static final Duration REEVALUATION = Duration.ofSeconds(45);
+
+    /** The reason for a revision, which also stands for later ones until the receiver has accepted it. */
+    private record Cause(Reason reason, Duration waited, long revision) {}
 
     /** Identifies it among the deliveries of its receiver and alias. */
     final String channel;
@@ -71,8 +73,18 @@ public final class Delivery {
     /** Whether the pending revision only repeats an open page. */
     boolean reminds;
 
-    /** Why its latest message was rendered. */
-    Integration.Occasion occasion = Integration.Occasion.FIRST;
+    /** Why it got a new revision; null if that follows from its state. */
+    private @Nullable Cause cause;
+
+    /** Its latest rendered message. */
+    private MessageRecorder.@Nullable Message message;
+
+    /** The message whose failure is on record; null once the receiver has accepted any. */
+    MessageRecorder.@Nullable Message failedMessage;
+
+    /** Why its protocol keeps back news that is due; null if it does not. */
+    @Nullable
+    Reason newsHold;
 
     /** The content of the receiver's latest message; null unless this agent sent it and has tried no other since. */
     @Nullable
@@ -82,14 +94,10 @@ public final class Delivery {
     @Nullable
     Long sentNanos;
 
-    /** How long each difference from the latest message must last to be news. */
-    private Map<String, NewsRule.Wait> waits = Map.of();
+    final NewsTimer newsTimer = new NewsTimer();
 
     /** Since when its alert says that the cluster is down, without paging. */
     private @Nullable Long downSinceNanos;
-
-    /** Since when each statement has differed from the latest message. */
-    private final Map<String, Long> differsSinceNanos = new HashMap<>();
 
     /** No firing message is sent before this, because the alert comes from stored state that may be outdated. The limit is {@link #REEVALUATION}. */
     long heldUntilNanos;
@@ -124,6 +132,7 @@ public final class Delivery {
         delivery.retired = stored.retired();
         delivery.expiresAt = stored.expiresAt();
         delivery.restored = true;
+        delivery.sendFor(DeliveryReason.RESTORED);
         delivery.acceptedSeverity =
                 stored.opened() && !delivery.isPending() ? stored.alert().severity() : null;
         return delivery;
@@ -232,20 +241,17 @@ public final class Delivery {
 
     /** Starts and stops the wait of each difference. Call it whenever the alert has changed. */
     void trackNews(NewsRule rule, long nanos) {
-        waits = retired ? Map.of() : rule.waits(alert);
-        differsSinceNanos.keySet().retainAll(waits.keySet());
-        waits.keySet().forEach(key -> differsSinceNanos.putIfAbsent(key, nanos));
+        newsTimer.track(retired ? Map.of() : rule.waits(alert), nanos);
     }
 
     /** Records that a message has the latest content, and so includes the news that was still waiting. */
     void clearNews() {
         alert = alert.withNews(alert.news().sent());
-        waits = Map.of();
-        differsSinceNanos.clear();
+        newsTimer.clear();
     }
 
     boolean hasWaitingNews() {
-        return !waits.isEmpty();
+        return !newsTimer.isEmpty();
     }
 
     /** Whether nothing about it has been news yet. */
@@ -253,14 +259,52 @@ public final class Delivery {
         return !opened && alert.revision() == 0;
     }
 
-    /** Returns the differences from the latest message that have lasted long enough. */
-    List<String> dueNews(long nanos) {
+    public void holdNews(@Nullable Reason reason) {
+        newsHold = reason;
+    }
 
-        return waits.entrySet().stream()
-                .filter(wait -> nanos - differsSinceNanos.getOrDefault(wait.getKey(), nanos)
-                        >= wait.getValue().duration().toNanos())
-                .map(Map.Entry::getKey)
-                .toList();
+    /** Sets why its present revision is sent. */
+    public void sendFor(Reason reason) {
+        sendFor(reason, Duration.ZERO);
+    }
+
+    void sendFor(Reason reason, Duration waited) {
+        cause = new Cause(reason, waited, alert.revision());
+    }
+
+    void forgetReason() {
+        cause = null;
+    }
+
+    /** Returns why its present revision is sent. Until a page has arrived, no later news is its reason. */
+    public Reason reason() {
+        if (alert.resolved()) {
+            return MissedAlerts.message(alert.content()) == null
+                    ? DeliveryReason.RESOLVED
+                    : DeliveryReason.MISSED_ALERTS;
+        }
+        boolean pages = alert.severity().pages();
+        if (cause != null
+                && cause.revision() > delivered
+                && !(cause.reason() instanceof NewsRow && pages && opensOrRaises())) {
+            return cause.reason();
+        }
+        if (opened && acceptedSeverity != null && alert.severity().compareTo(acceptedSeverity) < 0) {
+            return NewsRow.IMPROVEMENT;
+        }
+        return pages ? NewsRow.PAGE : NewsRow.WARNING;
+    }
+
+    /** Records that a message is rendered from its present revision. */
+    void rendering(Integration.Occasion occasion, Reason reason) {
+        Duration waited = cause != null && cause.reason().equals(reason) && cause.revision() > delivered
+                ? cause.waited()
+                : Duration.ZERO;
+        message = MessageRecorder.Message.of(alert, occasion, reason, waited);
+    }
+
+    MessageRecorder.Message message() {
+        return Objects.requireNonNull(message);
     }
 
     /** Starts or stops the wait of {@link #awaitsOutagePage}. */
@@ -272,6 +316,11 @@ public final class Delivery {
     /** "Is down" is not sent as a warning while its page is seconds away. The wait is bounded, because a user can turn that page off. */
     public boolean awaitsOutagePage(long nanos) {
         return downSinceNanos != null && nanos - downSinceNanos < NewsRule.OUTAGE_PAGE_WITHIN.toNanos();
+    }
+
+    @Nullable
+    Long outagePageDueNanos() {
+        return downSinceNanos == null ? null : downSinceNanos + NewsRule.OUTAGE_PAGE_WITHIN.toNanos();
     }
 
     /** Records that the receiver has this revision, from this agent or from another. */
@@ -286,6 +335,7 @@ public final class Delivery {
         sentContent = sentHere ? sent.content() : null;
         sentNanos = sentHere ? nanos : null;
         standbySinceNanos = null;
+        failedMessage = null;
         clearFailures();
     }
 

@@ -1,15 +1,14 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.activity.IncidentActivity;
-import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.AgentClock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** What all outboxes and senders of one agent share. */
@@ -28,6 +27,7 @@ public final class DeliveryContext {
     private final Map<String, Destination> destinations = new HashMap<>();
 
     private IncidentActivity activity = new IncidentActivity();
+    private Consumer<MessageEvent> messages = event -> {};
     private Map<Receiver, String> names = Map.of();
     private BiPredicate<Receiver, IncidentCondition> confirmedFailures = (receiver, failure) -> true;
 
@@ -53,6 +53,10 @@ public final class DeliveryContext {
         activity = shared;
     }
 
+    void useMessageListener(Consumer<MessageEvent> listener) {
+        messages = listener;
+    }
+
     void useNames(Map<Receiver, String> current) {
         names = current;
     }
@@ -70,22 +74,28 @@ public final class DeliveryContext {
         return activity.isAcknowledged(alert.cluster());
     }
 
-    /** Adds an accepted message to its incident's timeline. A receiver that gets every change appears once for each status. */
-    public void notified(Receiver receiver, Alert alert, Integration.Occasion occasion, boolean everyChange) {
+    /** Returns the receiver's name in timelines and in the log of messages. */
+    String nameOf(Receiver receiver) {
         String recipient = receiver.integration().displayName();
         String address = recipient.isEmpty() ? names.getOrDefault(receiver, receiver.server()) : recipient;
         // The names of receivers that share a server already have their kind.
         boolean lacksKind = !recipient.isEmpty() || address.equals(receiver.server());
-        String name = lacksKind ? address + " (" + receiver.kind().key() + ")" : address;
-        String status = (everyChange ? Integration.Occasion.FIRST : occasion).title(alert);
-        String incident = alert.content().id();
-        boolean known = everyChange
-                && activity.eventsOf(incident).stream()
-                        .anyMatch(event ->
-                                event.subject().equals(name) && event.detail().equals(status));
-        if (!known && !alert.cluster().equals(ClusterConfig.AGENT)) {
-            activity.add(new IncidentEvent(incident, clock.wall(), IncidentEvent.NOTIFIED, name, status));
-        }
+        return lacksKind ? address + " (" + receiver.kind().key() + ")" : address;
+    }
+
+    /** Whether this agent is the first that would send the cluster's messages. */
+    boolean notifies(String cluster) {
+        return gate.isCurrent()
+                && gate.handles(cluster)
+                && gate.standbyDelay(cluster).isZero();
+    }
+
+    void report(MessageEvent event) {
+        messages.accept(event);
+    }
+
+    IncidentActivity activity() {
+        return activity;
     }
 
     public DeliveryGate gate() {

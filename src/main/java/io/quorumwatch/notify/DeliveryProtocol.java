@@ -29,6 +29,11 @@ public interface DeliveryProtocol {
     /** Whether a page that has ended is still {@linkplain UndeliveredPages sent as firing}, because its resolution would reach nobody. */
     boolean sendsEndedPages();
 
+    /** Whether every agent sends it each change of an open alert, so that no news waits and no single agent's failure counts. */
+    default boolean sendsEveryChange() {
+        return false;
+    }
+
     /** Returns the next state of a firing alert as this receiver needs it. The delivery is null if the alert is new. */
     default Alert prepare(@Nullable Delivery delivery, Alert next) {
         return next;

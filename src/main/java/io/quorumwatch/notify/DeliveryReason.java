@@ -27,7 +27,7 @@ public enum DeliveryReason implements Reason {
             "During a page, a member's stop or a doubt about the outage must last 10 s, because a restart or a failover looks the same."),
     RECOVERING(Use.HOLDS, "The fault seems to be over, so the message waits in case it returns."),
     UNCONFIRMED(Use.HOLDS, "The agent's own network may have failed, so the message waits for new evidence."),
-    AGENT_RESTARTED(Use.HOLDS, "The alert comes from stored state, and waits until the agent has evaluated it again."),
+    REEVALUATION(Use.HOLDS, "After a restart or a long pause of the agent, the alert waits for a new evaluation."),
     LATE_PAGE(Use.HOLDS, "The page arrived late, so it stays open for a minute before it is resolved."),
     RETRY(Use.HOLDS, "The receiver is failing, and the agent keeps trying.");
 

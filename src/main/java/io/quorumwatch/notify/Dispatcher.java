@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ final class Dispatcher {
     private final WatchPlan agentPlan = WatchPlan.ofAgent();
     private final OpenIncidents open = new OpenIncidents();
     private final RecentAbsences absences = new RecentAbsences();
+    private final WaitingMessages waiting;
 
     /** The ids of restored incidents that have not been published yet. */
     private final Set<String> restored = new HashSet<>();
@@ -88,12 +90,18 @@ final class Dispatcher {
         agent = new AgentIncident(agentName);
         shared = new DeliveryContext(agentName, gate, store, health, this::context, clock);
         receivers = new Receivers(agentName, transport, shared, timers, listener);
+        waiting = new WaitingMessages(shared, open);
         shared.useConfirmedFailures(this::isFailureConfirmed);
     }
 
     /** Call before {@link #configure}. */
     void useActivity(IncidentActivity activity) {
         shared.useActivity(activity);
+    }
+
+    /** Reports each message that is sent, fails, is held or is skipped. */
+    void useMessageListener(Consumer<MessageEvent> listener) {
+        shared.useMessageListener(listener);
     }
 
     /** Notifies these receivers from now on. A new one gets all open alerts. */
@@ -177,17 +185,13 @@ final class Dispatcher {
         // Stored state alone never opens an alert: the fault may have ended while the agent was down.
         long heldUntilNanos = restored.remove(incident.id()) ? afterReevaluation() : 0;
         if (change != null) {
-            absences.update(change.incident(), now());
+            absences.update(change.incident(), plans.get(change.incident().watched()), now());
             apply(change, heldUntilNanos);
         }
     }
 
-    /** An absence that does not count yet can make an open warning routine, or end that. */
     void update(WaitResults waits) {
-        Change change = absences.update(waits) ? open.of(waits.cluster()) : null;
-        if (change != null) {
-            apply(change, 0);
-        }
+        waiting.update(waits);
     }
 
     void tick() {
@@ -218,6 +222,7 @@ final class Dispatcher {
             sender.protocol().tick();
             sender.wake();
         });
+        health.barrier().run("the list of waiting messages", () -> waiting.tick(receivers));
     }
 
     private boolean isFailureConfirmed(Receiver notified, IncidentCondition failure) {

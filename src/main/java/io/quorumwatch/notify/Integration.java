@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.time.AgentClock;
@@ -31,9 +32,11 @@ public interface Integration {
 
         /** For example, "Firing (page)" or "Resolved". */
         public String title(Alert alert) {
-            return alert.resolved()
-                    ? "Resolved"
-                    : title + " (" + alert.severity().word() + ")";
+            return alert.resolved() ? "Resolved" : title(alert.severity());
+        }
+
+        String title(Severity severity) {
+            return title + " (" + severity.word() + ")";
         }
     }
 

@@ -147,7 +147,7 @@ public enum NewsRow implements Reason {
                     .but(CONFIRMATION.multipliedBy(2), "if nothing is left to do", Difference::leavesNothingToDo)),
 
     FAULT_ENDED(
-            "One of the faults has ended or can no longer be seen, which only a webhook without a template gets.",
+            "One of the faults has ended or can no longer be seen, which only PagerDuty and plain webhooks get.",
             it -> !it.forPeople()
                     && (it.losesSightOfOutage()
                             || it.ends(Statement.CAUSE)

@@ -97,7 +97,7 @@ record NewsRule(
                 content,
                 summary -> forPeople
                         ? SituationStatements.of(summary, known, lookup)
-                        : CauseStatements.of(content, lookup),
+                        : CauseStatements.of(content, known, lookup),
                 Set::of));
         return made;
     }

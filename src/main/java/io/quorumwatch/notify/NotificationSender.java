@@ -167,6 +167,9 @@ final class NotificationSender {
         inFlight = transport.resolve(receiver).transform(resolved -> {
             if (resolved.failed()) {
                 attempts.record(began, resolved.cause());
+                if (next != null) {
+                    recordMessages(next, resolved.cause());
+                }
                 return finish(next == null ? Outcome.PROBED : Outcome.FAILED, resolved.cause(), true);
             }
             Destination destination = resolved.result();
@@ -244,6 +247,7 @@ final class NotificationSender {
     private Future<Void> record(Notification notification, long beganNanos, AsyncResult<Transport.Response> posted) {
         Throwable error = posted.cause();
         attempts.record(beganNanos, error);
+        recordMessages(notification, error);
         if (error == null) {
             protocol.delivered(notification, posted.result(), Duration.ofNanos(shared.nanos() - beganNanos));
             lastRejection = null;
@@ -255,6 +259,23 @@ final class NotificationSender {
                 && protocol.failed(notification, failed.scope(), String.valueOf(failed.getMessage()));
         heldRejection = outbox.rejection();
         return finish(error == null ? Outcome.DELIVERED : Outcome.FAILED, error, !overtaken);
+    }
+
+    private void recordMessages(Notification notification, @Nullable Throwable error) {
+        notification.alerts().forEach((delivery, alert) -> {
+            if (error == null) {
+                outbox.recorder().sent(delivery.message());
+            } else {
+                boolean decisive = !protocol.sendsEveryChange() || shared.notifies(alert.cluster());
+                outbox.recorder().failed(delivery, String.valueOf(error.getMessage()), decisive);
+            }
+
+            // A pager shows nobody the resolution of an alert that it never had.
+            boolean unseen = alert.resolved() && protocol.sendsEndedPages();
+            if (!unseen && !delivery.message().reason().onlyRefreshes()) {
+                outbox.silences().end(alert.cluster());
+            }
+        });
     }
 
     private Future<Void> finish(Outcome outcome, @Nullable Throwable error, boolean mayWait) {

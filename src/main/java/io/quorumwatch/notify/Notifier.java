@@ -103,6 +103,7 @@ public final class Notifier extends VerticleBase {
                 clock);
         dispatcher = started;
         started.useActivity(activity);
+        started.useMessageListener(MessageLogger::log);
         started.configure(config.notification());
         loop = new PollLoop(timers, clock, Dispatcher.INTERVAL, started::tick);
         loop.start(Duration.ZERO, LoopMonitor.PERIOD);

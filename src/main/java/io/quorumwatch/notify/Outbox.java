@@ -35,6 +35,8 @@ public final class Outbox {
     private final AttemptHistory attempts;
     private final LateAlerts late;
     private final DeliveryContext shared;
+    private final MessageRecorder recorder;
+    private final Silences silences;
 
     /** Once the receiver has failed {@link #ATTEMPTS_PER_TURN} times in a row, its backoff is long and a turn has one attempt. */
     private int failuresInARow;
@@ -46,6 +48,16 @@ public final class Outbox {
         receipts = new Receipts(receiver, shared.gate());
         table = new AlertTable(receiver, shared.store(), shared::nanos);
         late = new LateAlerts(receiver, attempts, shared);
+        recorder = new MessageRecorder(receiver, shared);
+        silences = new Silences(recorder, shared);
+    }
+
+    public MessageRecorder recorder() {
+        return recorder;
+    }
+
+    Silences silences() {
+        return silences;
     }
 
     public AlertTable table() {
@@ -98,17 +110,18 @@ public final class Outbox {
     }
 
     /** Returns null if the message cannot be formatted. It is then put aside like a rejected one, so that the others go on. */
-    public @Nullable String render(Delivery delivery, Function<ClusterContext, String> format) {
+    public @Nullable String render(
+            Delivery delivery, Integration.Occasion occasion, Reason reason, Function<ClusterContext, String> format) {
+        delivery.rendering(occasion, reason);
         Alert alert = delivery.alert;
         ClusterContext context = shared.context(alert).ended(delivery.endedAt());
         Optional<String> body = context.conditions()
                 .barrier()
                 .call("message formatting", () -> Optional.of(format.apply(context)), Optional::empty);
         if (body.isEmpty()) {
-            failed(
-                    new Notification("", Map.of(delivery, alert), null),
-                    Scope.REJECTED,
-                    "the agent cannot format the message");
+            String error = "the agent cannot format the message";
+            recorder.failed(delivery, error, true);
+            failed(new Notification("", Map.of(delivery, alert), null), Scope.REJECTED, error);
         }
         return body.orElse(null);
     }

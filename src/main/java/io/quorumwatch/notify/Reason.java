@@ -18,6 +18,11 @@ public sealed interface Reason permits NewsRow, DeliveryReason {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    /** Whether its message tells a person nothing new. */
+    default boolean onlyRefreshes() {
+        return this instanceof DeliveryReason known && known.use() == DeliveryReason.Use.REFRESHES;
+    }
+
     static List<Reason> all() {
         return Stream.<Reason>concat(Stream.of(NewsRow.values()), Stream.of(DeliveryReason.values()))
                 .toList();

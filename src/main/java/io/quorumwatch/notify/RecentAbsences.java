@@ -1,9 +1,12 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.state.WaitResults;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.LongerWaits;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -64,7 +67,8 @@ final class RecentAbsences {
 
     private final Map<String, Cluster> clusters = new HashMap<>();
 
-    void update(Incident incident, Instant now) {
+    /** The plan is null if the cluster is not configured. */
+    void update(Incident incident, @Nullable WatchPlan plan, Instant now) {
         Cluster cluster = clusters.computeIfAbsent(incident.watched(), name -> new Cluster());
         Set<String> firing = down(incident, IncidentCondition::unplanned);
         Set<String> down = down(incident, each -> each.unplanned() && !each.recovering());
@@ -79,20 +83,34 @@ final class RecentAbsences {
         cluster.overdue.retainAll(firing);
         cluster.down = down;
         cluster.planned = down(incident, each -> each.firing() && !each.unplanned() && !each.recovering());
+        cluster.awaited = plan == null || incident.resolved() ? Set.of() : awaited(incident, plan);
         cluster.wereAwaited.addAll(cluster.awaited);
         if (incident.resolved()) {
             cluster.wereAwaited.clear();
         }
     }
 
-    /** Stores the absences that do not count yet, and returns whether they have changed. */
-    boolean update(WaitResults waits) {
-        Set<String> awaited = waits.awaitedMembers();
-        if (awaited.equals(notable(waits.cluster()).awaited())) {
-            return false;
+    /** Only the incident decides, because a standby that does not watch the cluster has nothing else. */
+    private static Set<String> awaited(Incident incident, WatchPlan plan) {
+        if (!LongerWaits.hidesAbsences(plan) || !plan.enabled().contains(Condition.MEMBER_DOWN)) {
+            return Set.of();
         }
-        clusters.computeIfAbsent(waits.cluster(), name -> new Cluster()).awaited = awaited;
-        return true;
+        Set<String> counted = down(incident, each -> each.firing() && !each.recovering());
+        return incident.facts().stream()
+                .flatMap(fact -> fact.members().stream().filter(member -> showsAbsence(fact, member, incident)))
+                .filter(member -> !counted.contains(member))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** A member can serve on a node that Kubernetes has lost, and {@code member-down} would then never end its wait. */
+    private static boolean showsAbsence(IncidentFact fact, String member, Incident incident) {
+        Impact impact = incident.impact();
+        return switch (fact.kind()) {
+            case NODE_NOT_READY, NODE_DELETED ->
+                impact != null && impact.members().containsKey(member);
+            case SCRAPE_FAILING -> true;
+            default -> fact.kind().isAbsence();
+        };
     }
 
     private static Set<String> down(Incident incident, Predicate<IncidentCondition> filter) {

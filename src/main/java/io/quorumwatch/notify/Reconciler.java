@@ -112,6 +112,7 @@ final class Reconciler {
             protocol.apply(delivery, next);
         } else if (isContradicted(delivery, next, incident)) {
             protocol.apply(delivery, next.revised(incident.at()));
+            delivery.sendFor(DeliveryReason.OUT_OF_DATE);
         } else if (!next.equals(delivery.alert)) {
             protocol.apply(delivery, next);
         }

@@ -68,11 +68,8 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
     protected void record(Delivery delivery, Alert sent, boolean sentHere) {
         receipts.add(sent, sentHere);
         if (sentHere) {
-            shared.notified(
-                    outbox.receiver(),
-                    sent,
-                    delivery.occasion,
-                    outbox.receiver().config().allChanges());
+            outbox.recorder()
+                    .notified(delivery, sent, outbox.receiver().config().allChanges());
         }
     }
 
@@ -140,6 +137,7 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
             table.drop(delivery, "another agent has sent a later incident");
         } else {
             delivery.clearNews();
+            outbox.silences().end(delivery.alert.cluster());
             complete(delivery, delivery.alert, false);
         }
     }
@@ -181,10 +179,11 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
         Incident previous =
                 occasion == Occasion.UPDATE && integration.role().isReadByPeople() ? delivery.sentContent : null;
         delivery.untried = false;
-        delivery.occasion = occasion;
         delivery.sentContent = null;
         String body = outbox.render(
                 delivery,
+                occasion,
+                delivery.reason(),
                 context -> integration.render(
                         alert,
                         occasion,

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +65,8 @@ final class SituationStatements {
                 .filter(condition -> situations.stream().noneMatch(each -> each.proven() && each.explains(condition)))
                 .forEach(condition -> keys.add(Statement.UNEXPLAINED.key(condition.condition())));
         Situation leading = summary.leading();
-        ofStep(leading, known).forEach(keys::add);
+        ofStep(leading, known, awaitsVerdict(leading.explains(), summary.incident()))
+                .forEach(keys::add);
         List<String> absent = summary.incident().facts().stream()
                 .filter(fact -> fact.kind().isAbsence())
                 .flatMap(fact -> fact.members().stream())
@@ -85,11 +87,11 @@ final class SituationStatements {
         return keys;
     }
 
-    private static Stream<String> ofStep(Situation leading, Set<String> known) {
+    private static Stream<String> ofStep(Situation leading, Set<String> known, boolean awaitsVerdict) {
         FirstStep step = leading.firstStep();
         String given = Statement.FIRST_STEP.key(leading.cause());
-        if (step == null && known.contains(given)) {
-            // A restarted agent withholds the step until it has seen its evidence again.
+        if ((step == null || awaitsVerdict) && known.contains(given)) {
+            // After a restart or a reload, the agent withholds the step until it has seen its evidence again.
             return known.stream().filter(SituationStatements::isOfStep);
         }
         // The steps of users and of older agents declare no actions, so that of each proven situation may be a new one.
@@ -104,6 +106,18 @@ final class SituationStatements {
                         actions.map(Statement.ACTION::key),
                         disruptions(leading, known).filter(key -> leading.disruptive()))
                 .flatMap(keys -> keys);
+    }
+
+    /** Whether every one of these conditions that is active has no verdict yet, as after a reload. */
+    static boolean awaitsVerdict(List<String> conditions, Incident content) {
+        Set<String> undecided = content.facts().stream()
+                .filter(fact -> fact.kind() == IncidentFact.Kind.NOT_EVALUATED)
+                .flatMap(fact -> Stream.ofNullable(fact.detail()))
+                .collect(Collectors.toSet());
+        return conditions.stream().anyMatch(undecided::contains)
+                && content.conditions().stream()
+                        .filter(each -> each.firing() && !each.recovering() && conditions.contains(each.condition()))
+                        .allMatch(each -> undecided.contains(each.condition()));
     }
 
     private static boolean onlyReadsLogs(@Nullable FirstStep step) {

@@ -9,7 +9,9 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -24,14 +26,15 @@ public final class SlackPreview {
      *
      * @param text its header and sections, each starting on a new line
      */
-    public record Message(String cluster, String text) {}
+    public record Message(String cluster, String text, Reason reason) {}
 
     private final Dispatcher dispatcher;
     private final Timers timers;
 
     public SlackPreview(Timers timers, AgentClock clock, Consumer<Message> messages) {
         this.timers = timers;
-        Surroundings surroundings = new Surroundings(messages);
+        Deque<String> posted = new ArrayDeque<>();
+        Surroundings surroundings = new Surroundings(posted::add);
         dispatcher = new Dispatcher(
                 "replay",
                 surroundings,
@@ -42,6 +45,11 @@ public final class SlackPreview {
                 surroundings,
                 timers,
                 clock);
+        dispatcher.useMessageListener(event -> {
+            if (event.outcome() == MessageEvent.Outcome.SENT) {
+                messages.accept(new Message(event.cluster(), posted.remove(), event.reason()));
+            }
+        });
         dispatcher.configure(ReceiverConfig.settings(
                 List.of(ReceiverConfig.of(ReceiverConfig.Kind.SLACK, "https://slack.invalid/", null)), null));
         tick();
@@ -73,7 +81,7 @@ public final class SlackPreview {
     }
 
     /** A healthy agent, and a receiver that accepts everything. */
-    private record Surroundings(Consumer<Message> messages) implements Transport, AgentHealth, DeliveryListener {
+    private record Surroundings(Consumer<String> posted) implements Transport, AgentHealth, DeliveryListener {
 
         @Override
         public Future<Destination> resolve(Receiver receiver) {
@@ -89,8 +97,7 @@ public final class SlackPreview {
                             .filter(Objects::nonNull)
                             .map(SlackPreview::displayed)
                             .toList();
-            String title = blocks.get(0).split(": ", 2)[1];
-            messages.accept(new Message(title.split(":? ", 2)[0], String.join("\n", blocks)));
+            posted.accept(String.join("\n", blocks));
             return Future.succeededFuture(Response.UNDATED);
         }
 

@@ -52,6 +52,10 @@ final class ReplayedNotifier {
 
     private SentMessage sent(SlackPreview.Message message) {
         return new SentMessage(
-                clock.wall(), message.cluster(), message.text(), Objects.requireNonNull(latest.get(message.cluster())));
+                clock.wall(),
+                message.cluster(),
+                message.text(),
+                Objects.requireNonNull(latest.get(message.cluster())),
+                message.reason());
     }
 }

@@ -1,6 +1,7 @@
 package io.quorumwatch.replay;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.notify.Reason;
 import java.time.Instant;
 
 /**
@@ -9,4 +10,4 @@ import java.time.Instant;
  * @param text its header and sections, each starting on a new line
  * @param incident the cluster's latest incident at that time
  */
-public record SentMessage(Instant at, String watched, String text, Incident incident) {}
+public record SentMessage(Instant at, String watched, String text, Incident incident, Reason reason) {}

@@ -162,6 +162,7 @@ final class ClusterDirectory {
                                 .open(name, now)
                                 .map(window -> window.describe(now))
                                 .toList());
+        json.mergeIn(DeliveryJson.waiting(sources, name, now));
         json.remove(ClusterSummary.BLIND_SPOTS);
         SummaryTimeline.removeFrom(json);
         return json.getMap();

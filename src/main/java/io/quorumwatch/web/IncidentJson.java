@@ -14,6 +14,7 @@ import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
+import io.quorumwatch.incident.summary.ThresholdText;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;
@@ -92,15 +93,8 @@ final class IncidentJson {
     static JsonObject activity(Incident incident, IncidentActivity activity) {
         JsonObject json = acknowledgement(incident, activity);
         List<JsonObject> events = activity.eventsOf(incident.id()).stream()
-                .map(event -> JsonObject.of(
-                        "at",
-                        JsonForm.time(event.at()),
-                        "kind",
-                        event.kind(),
-                        "subject",
-                        event.subject(),
-                        "detail",
-                        event.detail()))
+                .map(event -> JsonObject.of("at", JsonForm.time(event.at()), "kind", event.kind())
+                        .mergeIn(DeliveryJson.fields(event)))
                 .toList();
         return events.isEmpty() ? json : json.put("events", events);
     }
@@ -133,7 +127,8 @@ final class IncidentJson {
     }
 
     private static Message message(Incident incident, @Nullable WatchPlan plan) {
-        return new MessageComposer(new IncidentSummary(incident, plan)).compose("");
+        return ThresholdText.addTo(
+                new MessageComposer(new IncidentSummary(incident, plan)).compose(""), incident, null);
     }
 
     private static String summary(RankedCause cause, WatchPlan plan) {

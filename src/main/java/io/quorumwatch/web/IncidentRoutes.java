@@ -68,7 +68,10 @@ final class IncidentRoutes implements RouteSet {
     }
 
     private JsonObject json(Incident incident) {
-        return IncidentJson.full(incident, directory.plan(incident.watched()))
+        JsonObject json = IncidentJson.full(incident, directory.plan(incident.watched()))
                 .mergeIn(IncidentJson.activity(incident, sources.incidents().activity()));
+        return incident.resolved()
+                ? json
+                : json.mergeIn(DeliveryJson.waiting(sources, incident.watched(), clock.wall()));
     }
 }

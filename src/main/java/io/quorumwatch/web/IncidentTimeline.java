@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** What happened during an incident: its part of the cluster's record, who was notified, and who acknowledged it. */
+/** What happened during an incident: its part of the cluster's record, its messages, and who acknowledged it. */
 final class IncidentTimeline {
 
     /** Every restart of the agent leaves a shorter gap. */
@@ -63,7 +63,7 @@ final class IncidentTimeline {
         }
         for (IncidentEvent event : activity) {
             if (!event.kind().equals(IncidentEvent.ENDED)) {
-                add(event.at(), event.kind(), JsonObject.of("subject", event.subject(), "detail", event.detail()));
+                add(event.at(), event.kind(), DeliveryJson.fields(event));
             }
         }
         return entries.stream()

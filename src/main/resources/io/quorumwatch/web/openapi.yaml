@@ -1147,7 +1147,9 @@ components:
                   `down`, `serving`, `unseen`, `member-stopped`, `member-unreachable`, `member-returned`, `member-restarted`, `leader-changed`,
                   `incident-opened`, `incident-resolved`, or a kind of `events` other than `ended`. Ignore others.
               subject: {type: string, description: "The member, the new leader, the receiver or the author."}
-              detail: {type: string, description: "The resolution, the message's status or the note."}
+              detail: {type: string, description: "The resolution, or as in `events`."}
+              reason: {type: string, description: As in `events`.}
+              explanation: {type: string, description: As in `events`.}
               until: {type: string, format: date-time, description: The end of `down` and `unseen`.}
               ongoing: {type: boolean, description: "Of `down`, as in the list of outages."}
               down_seconds: {type: integer, description: "Of `down`, and of the `serving` that ends it."}
@@ -1155,15 +1157,23 @@ components:
               planned_seconds: {type: integer, description: Of `down`.}
         events:
           type: array
-          description: Its notifications, acknowledgements and ended conditions, oldest first; left out while that is empty. HTTP API only.
+          description: Its messages, acknowledgements and ended conditions, oldest first; left out while that is empty. HTTP API only.
           items:
             type: object
             required: [at, kind, subject, detail]
             properties:
               at: {type: string, format: date-time}
-              kind: {type: string, description: "`ended`, `notified`, `acknowledged`, `unacknowledged` or `acknowledgement-expired`. Ignore others."}
+              kind:
+                type: string
+                description: >-
+                  `ended`, `notified`, `notification-held`, `notification-failed`, `acknowledged`, `unacknowledged` or `acknowledgement-expired`.
+                  Ignore others.
               subject: {type: string, description: "The condition, the receiver or the author."}
-              detail: {type: string, description: "The condition's member, the message's status or the note. May be empty."}
+              detail: {type: string, description: "The condition's member, the note, or the message's status with the end of its hold or its error. May be empty."}
+              reason: {type: string, description: "Why the message was due or held, such as `page` or `absence-grace`. Left out by an older agent."}
+              explanation: {type: string, description: The reason as a sentence.}
+        waiting: {$ref: "#/components/schemas/Waiting"}
+        notifier: {$ref: "#/components/schemas/Notifier"}
         durations:
           type: [object, "null"]
           description: How long the cluster was affected until `at`. Null for the agent's own incidents, and from an older agent.
@@ -1338,6 +1348,27 @@ components:
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
         maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
+        waiting: {$ref: "#/components/schemas/Waiting"}
+        notifier: {$ref: "#/components/schemas/Notifier"}
+    Notifier:
+      type: string
+      description: In a fleet, the agent that sends the cluster's messages first. Left out of a resolved incident. HTTP API only.
+    Waiting:
+      type: array
+      description: >-
+        What has not been sent yet: messages to a receiver, and conditions that do not count yet. Left out of a resolved incident, and if
+        another agent is the `notifier`. HTTP API only.
+      items:
+        type: object
+        required: [receiver, condition, subject, status, until, reason]
+        properties:
+          receiver: {type: [string, "null"], description: Null for a condition.}
+          condition: {type: [string, "null"], description: Null for a message.}
+          subject: {type: [string, "null"], description: The condition's member.}
+          status: {type: string, description: "The status that the message would have, such as `Firing (warning)`."}
+          until: {type: [string, "null"], format: date-time, description: When the wait ends if nothing changes; null if that is not known.}
+          reason: {type: string, description: "Such as `absence-grace`. Later releases may add reasons."}
+          explanation: {type: string, description: The reason as a sentence.}
     Cluster:
       type: object
       required: [schema_version, generated_at, name, members, links, lag, rounds, findings, blind_spots]
@@ -1383,6 +1414,8 @@ components:
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
         maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
+        waiting: {$ref: "#/components/schemas/Waiting"}
+        notifier: {$ref: "#/components/schemas/Notifier"}
         labels: {type: object, additionalProperties: {type: string}, description: Its configured labels.}
         answers:
           type: array

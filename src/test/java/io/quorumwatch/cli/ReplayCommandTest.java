@@ -58,8 +58,12 @@ class ReplayCommandTest {
                 .last()
                 .asString()
                 .startsWith("Resolved: ");
+        assertThat(messages)
+                .extracting(line -> line.getString("reason"))
+                .contains("page")
+                .endsWith("resolved");
         assertThat(CliHarness.ofProgram().run("replay", "--messages", outage).out())
-                .contains(" message: Resolved: ", "\n    Next: ")
+                .contains(" message: Resolved: ", "\n    Next: ", "\n    Reason: page. A condition pages")
                 .doesNotContain("u000A");
         assertThat(CliHarness.ofProgram().run("replay", outage).out()).doesNotContain(" message: ");
     }

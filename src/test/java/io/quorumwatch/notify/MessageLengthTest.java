@@ -46,7 +46,7 @@ class MessageLengthTest {
                 Map<String, List<String>> latest = new HashMap<>();
                 String[] entries = Files.readString(file).split("(?m)^ *\\d+ message: ", -1);
                 for (int i = 1; i < entries.length; i++) {
-                    String text = entries[i].strip().replaceAll("\n +", "\n");
+                    String text = entries[i].strip().replaceAll("\n +", "\n").replaceFirst("\nReason: \\S+$", "");
                     String cluster = text.split(": ", 2)[1].split(":? ", 2)[0];
                     Sent sent = new Sent(text, latest.getOrDefault(cluster, List.of()));
                     latest.put(cluster, sent.sentences());

@@ -8,7 +8,6 @@ import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
@@ -17,7 +16,6 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.testing.Seeds;
 import io.vertx.core.json.JsonObject;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -31,10 +29,8 @@ import org.junit.jupiter.api.Test;
 class NewsTest {
 
     private final Simulation world = new Simulation(1, "kv");
-    private final Instant openedAt = world.time.wall();
-    private Durations durations = Durations.ZERO;
+    private final IncidentDraft incident = new IncidentDraft(world);
     private boolean certificateExpires;
-    private List<IncidentFact> facts = List.of();
 
     @Test
     void anOutageTakesFourMessages() {
@@ -44,7 +40,7 @@ class NewsTest {
         world.advance(3);
         publish(Severity.PAGE, Service.NOT_SERVING, "m1", "m2");
         world.advance(180);
-        durations = new Durations(185_000, 300_000);
+        incident.durations = new Durations(185_000, 300_000);
         publish(Severity.PAGE, Service.SERVING, "m2");
         world.advance(13);
         publish(Severity.WARNING, Service.SERVING, "m2");
@@ -80,10 +76,10 @@ class NewsTest {
     @Test
     void aStarvedAgentSendsOneMessageForASteadyOutage() {
         for (int round = 0; round < 3; round++) {
-            facts = List.of();
+            incident.facts = List.of();
             publish(Severity.PAGE, Service.NOT_SERVING, "m1", "m2");
             world.advance(40);
-            facts = List.of(IncidentFact.of(IncidentFact.Kind.AGENT_OVERLOADED, List.of()));
+            incident.facts = List.of(IncidentFact.of(IncidentFact.Kind.AGENT_OVERLOADED, List.of()));
             publish(Severity.PAGE, Service.UNKNOWN, "m0", "m1", "m2");
             world.advance(200);
         }
@@ -238,7 +234,8 @@ class NewsTest {
                     "certificate-expiring", List.of(), "a certificate expires", "Renew it.", "certificate-expiring"));
         }
         for (String member : stopped) {
-            conditions.add(new IncidentCondition("member-down", member, Severity.WARNING, openedAt, true, null));
+            conditions.add(
+                    new IncidentCondition("member-down", member, Severity.WARNING, incident.openedAt, true, null));
             members.put(member, "down");
         }
         if (stopped.length > 0) {
@@ -251,20 +248,7 @@ class NewsTest {
                     "quorum-lost"));
         }
         Impact impact = new Impact(service, members, new Impact.Voters(3, 3 - stopped.length, 2));
-        world.publish(new Incident(
-                "kv",
-                "kv-1",
-                IncidentState.CHANGED,
-                world.time.wall(),
-                openedAt,
-                null,
-                severity,
-                conditions,
-                causes,
-                null,
-                impact,
-                durations,
-                facts));
+        incident.publish(severity, conditions, causes, impact);
     }
 
     private static RankedCause cause(

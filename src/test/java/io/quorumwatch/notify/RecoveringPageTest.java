@@ -3,9 +3,7 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Impact;
-import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
@@ -13,7 +11,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import io.quorumwatch.replay.EtcdModel;
 import io.quorumwatch.replay.ModelEvaluation;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -28,7 +25,7 @@ class RecoveringPageTest {
 
     private Simulation world;
     private OnCallPerson person;
-    private Instant openedAt;
+    private IncidentDraft incident;
 
     private static RankedCause stopped(String member, boolean destructive) {
         return new RankedCause(
@@ -51,7 +48,8 @@ class RecoveringPageTest {
     private void begin(int agents) {
         world = new Simulation(agents, "kv");
         person = new OnCallPerson(world);
-        openedAt = world.time.wall();
+        incident = new IncidentDraft(world);
+        incident.outage = Outage.starting(incident.openedAt, true);
     }
 
     private void page(int agents) {
@@ -62,26 +60,10 @@ class RecoveringPageTest {
 
     /** Publishes an outage that stays open in its recovery, as a relapse does. */
     private void publish(boolean recovering, RankedCause cause) {
-        IncidentCondition outage =
-                new IncidentCondition(Outage.CONDITION, null, Severity.PAGE, openedAt, true, null, false, recovering);
+        IncidentCondition outage = new IncidentCondition(
+                Outage.CONDITION, null, Severity.PAGE, incident.openedAt, true, null, false, recovering);
         Impact impact = new Impact(recovering ? Impact.Service.SERVING : Impact.Service.NOT_SERVING, Map.of());
-        world.publish(new Incident(
-                "kv",
-                "kv-1",
-                IncidentState.CHANGED,
-                world.time.wall(),
-                openedAt,
-                null,
-                Severity.PAGE,
-                List.of(outage),
-                List.of(cause),
-                null,
-                impact,
-                null,
-                List.of(),
-                null,
-                Outage.starting(openedAt, true),
-                List.of()));
+        incident.publish(Severity.PAGE, List.of(outage), List.of(cause), impact);
     }
 
     @ParameterizedTest

@@ -3,16 +3,12 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Action;
-import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
-import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Situation;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +32,7 @@ class SettledNewsTest {
             situation("member-frozen", "m2 is unresponsive", Action.of(Action.Kind.RESTART, M2));
 
     private final Simulation world = new Simulation(1, "kv");
-    private final Instant openedAt = world.time.wall();
+    private final IncidentDraft incident = new IncidentDraft(world);
 
     private Severity severity = Severity.PAGE;
     private Service service = Service.NOT_SERVING;
@@ -161,21 +157,12 @@ class SettledNewsTest {
     }
 
     private void publish(Situation situation, int seconds) {
-        world.publish(new Incident(
-                        "kv",
-                        "kv-1",
-                        IncidentState.CHANGED,
-                        world.time.wall(),
-                        openedAt,
-                        null,
-                        severity,
-                        List.of(new IncidentCondition(CONDITION, "m2", severity, openedAt, true, null)),
-                        List.of(Trouble.cause("unknown", "Do it.")),
-                        null,
-                        new Impact(service, failing),
-                        Durations.ZERO,
-                        List.of())
-                .withSituations(List.of(situation)));
+        incident.situations = List.of(situation);
+        incident.publish(
+                severity,
+                List.of(new IncidentCondition(CONDITION, "m2", severity, incident.openedAt, true, null)),
+                List.of(Trouble.cause("unknown", "Do it.")),
+                new Impact(service, failing));
         world.advance(seconds);
     }
 }

@@ -109,6 +109,7 @@ final class SimulatedAgent
         activity.merge(stored);
         world.open.values().forEach(activity::update);
         dispatcher.useActivity(activity);
+        dispatcher.useMessageListener(world.messageEvents::add);
         dispatcher.configure(world.settings());
         dispatcher.restore(upgraded ? null : new Content(List.copyOf(disk.values()), incomplete), journal);
         dispatcher.watch(world.plans());

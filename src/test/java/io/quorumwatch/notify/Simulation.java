@@ -48,6 +48,7 @@ final class Simulation {
     final Map<List<String>, Instant> receipts = new HashMap<>();
     final Set<List<Object>> receiptTimes = new HashSet<>();
     final Map<List<Object>, OutageIdentity> identities = new HashMap<>();
+    final List<MessageEvent> messageEvents = new ArrayList<>();
     final Set<String> notReady = new HashSet<>();
 
     /** The open incidents by cluster, as the journal has them. */

@@ -39,6 +39,7 @@ class StepNewsTest {
             new ArrayList<>(List.of(new IncidentCondition("member-down", "m2", Severity.PAGE, openedAt, true, null)));
 
     private List<IncidentFact> facts = List.of();
+    private Map<String, String> failing = Map.of("m2", "down");
 
     @BeforeEach
     void sendTheFirstMessage() {
@@ -83,6 +84,43 @@ class StepNewsTest {
         }
         publish("member-frozen", CHECK_PROCESS, 4);
         assertThat(world.slack.messages).hasSize(later);
+    }
+
+    @Test
+    void aStopIsWithdrawnOnceTheRestartedMemberServesAndNotBefore() {
+        publish("member-frozen", step("Power it off.", Action.of(Action.Kind.STOP, M2)));
+        facts = List.of(new IncidentFact(IncidentFact.Kind.RESTARTED, M2, List.of(), world.time.wall(), null));
+        publish("member-frozen", CHECK_PROCESS, 40);
+        failing = Map.of("m2", "starting");
+        publish("member-frozen", CHECK_PROCESS);
+        assertThat(world.slack.messages).hasSize(2);
+
+        failing = Map.of();
+        publish("member-frozen", CHECK_PROCESS, 1);
+        assertThat(world.slack.messages).hasSize(3);
+        assertThat(world.messageEvents).map(MessageEvent::reason).contains(NewsRow.STEP_WITHDRAWN);
+    }
+
+    @Test
+    void aStopIsWithdrawnAtOnceIfTheMemberRestartedWithoutFailing() {
+        publish("member-frozen", step("Power it off.", Action.of(Action.Kind.STOP, M2)));
+        facts = List.of(new IncidentFact(IncidentFact.Kind.RESTARTED, M2, List.of(), world.time.wall(), null));
+        failing = Map.of();
+        publish("member-frozen", CHECK_PROCESS, 1);
+
+        assertThat(world.slack.messages).hasSize(3);
+    }
+
+    @Test
+    void aConditionWithoutAVerdictKeepsItsStepAndHoldsBackNoOtherNews() {
+        publish("member-frozen", step("Restart it.", Action.of(Action.Kind.RESTART, M2)));
+        facts = List.of(new IncidentFact(IncidentFact.Kind.NOT_EVALUATED, List.of(), List.of(), null, "member-down"));
+        publish("member-frozen", CHECK_PROCESS);
+        assertThat(world.slack.messages).hasSize(2);
+
+        conditions.add(new IncidentCondition("history-lost", "m2", Severity.PAGE, openedAt, true, null));
+        publish("member-frozen", CHECK_PROCESS, 12);
+        assertThat(world.slack.last().json().encode()).contains("without some of its committed data");
     }
 
     @Test
@@ -159,7 +197,9 @@ class StepNewsTest {
                 List.of("member-down"),
                 false,
                 "m2 is away",
-                step != null && step.actions().stream().anyMatch(Action::restarts),
+                step != null
+                        && step.actions().stream()
+                                .anyMatch(action -> action.restarts() || action.kind() == Action.Kind.STOP),
                 false,
                 List.of(),
                 true,
@@ -175,7 +215,7 @@ class StepNewsTest {
                 List.copyOf(conditions),
                 List.of(cause),
                 null,
-                new Impact(Service.SERVING, Map.of("m2", "down"), new Impact.Voters(3, 2, 2)),
+                new Impact(Service.SERVING, failing, new Impact.Voters(3, 2, 2)),
                 Durations.ZERO,
                 facts));
         world.advance(seconds);

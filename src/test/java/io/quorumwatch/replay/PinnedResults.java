@@ -57,7 +57,10 @@ public final class PinnedResults {
     }
 
     public void add(SentMessage message) {
-        messages.add(message.at(), "message", message.text().replace("\n", "\n       "));
+        messages.add(
+                message.at(),
+                "message",
+                (message.text() + "\nReason: " + message.reason().key()).replace("\n", "\n       "));
     }
 
     public void add(BusMessage message) {

@@ -110,6 +110,16 @@ class FleetRoutesVertxTest {
     }
 
     @Test
+    void onlyTheAgentThatNotifiesSaysWhatWaits() throws Exception {
+        JsonObject atStandby =
+                c.json("/api/v1/clusters").getJsonArray("clusters").getJsonObject(0);
+        assertThat(atStandby.getMap()).containsEntry("notifier", "a").doesNotContainKey("waiting");
+
+        view = new FleetView("a", 2, false, null, view.agents(), view.clusters());
+        assertThat(a.json(CLUSTER).getMap()).containsEntry("notifier", "a").containsKey("waiting");
+    }
+
+    @Test
     void aDegradedMemberGetsTrafficUnlessTheCallerDropsIt() throws Exception {
         String path = "/health/acme/members/server-2";
         for (Serving.Reason reason : List.of(Serving.Reason.LAGGING, Serving.Reason.UNKNOWN)) {

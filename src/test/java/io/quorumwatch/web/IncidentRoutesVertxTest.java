@@ -120,6 +120,7 @@ class IncidentRoutesVertxTest {
         assertThat(shown.remove("step")).isNotNull();
         assertThat(((JsonObject) shown.remove("situation")).getString("row")).isEqualTo("condition");
         assertThat(shown.remove("timeline")).isNotNull();
+        assertThat(shown.remove("waiting")).isEqualTo(JsonArray.of());
         assertThat(((JsonObject) shown.remove("message")).getString("title")).startsWith("acme may not be serving");
         String summary = "acme may not be serving: round-stall.";
         assertThat(shown).isEqualTo(new JsonObject(JsonForm.of(incident.withSummary(summary))));

@@ -8,7 +8,6 @@ import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -26,17 +25,19 @@ public final class IncidentActivity {
     static final int MAX_EVENTS_PER_INCIDENT = 64;
     static final int MAX_EVENTS = 5000;
 
-    /** These show who was paged first, so reminders never displace them. */
-    private static final int FIRST_EVENTS = 16;
-
     private static final int MAX_ACKNOWLEDGEMENTS = 1000;
 
     /** The latest state of each open incident, by cluster. */
     private final Map<String, Incident> open = new HashMap<>();
 
     private final Map<String, Acknowledgement> acknowledgements = new HashMap<>();
-    private final Map<String, List<IncidentEvent>> events = new HashMap<>();
-    private int eventCount;
+
+    /** Held and failed messages have limits of their own, so that they displace no other event. */
+    private final EventStore held = new EventStore();
+
+    private final EventStore failed = new EventStore();
+    private final EventStore others = new EventStore();
+    private Map<String, List<WaitingMessage>> waiting = Map.of();
     private long revision;
 
     /** Records the conditions that have ended, and lets an acknowledgement lapse. Pass every change of every incident. */
@@ -128,28 +129,32 @@ public final class IncidentActivity {
 
     /** The events of the incident with this id, oldest first. */
     public synchronized List<IncidentEvent> eventsOf(String incident) {
-        return List.copyOf(events.getOrDefault(incident, List.of()));
+        return Stream.of(others, held, failed)
+                .flatMap(store -> store.of(incident))
+                .sorted(IncidentEvent.OLDEST_FIRST)
+                .toList();
     }
 
     public synchronized void add(IncidentEvent event) {
-        List<IncidentEvent> known = events.computeIfAbsent(event.incident(), first -> new ArrayList<>());
-        int position = Collections.binarySearch(known, event, IncidentEvent.OLDEST_FIRST);
-        if (position >= 0) {
-            return;
-        }
-        known.add(-position - 1, event);
-        if (known.size() > MAX_EVENTS_PER_INCIDENT) {
-            revision += known.remove(FIRST_EVENTS).equals(event) ? 0 : 1;
-            return;
-        }
-        revision++;
-        if (++eventCount > MAX_EVENTS) {
-            List<IncidentEvent> oldest = Collections.min(
-                    events.values(),
-                    Comparator.comparing(each -> each.get(each.size() - 1).at()));
-            events.remove(oldest.get(0).incident());
-            eventCount -= oldest.size();
-        }
+        EventStore store = switch (event.kind()) {
+            case IncidentEvent.HELD -> held;
+            case IncidentEvent.FAILED -> failed;
+            default -> others;
+        };
+        revision += store.add(event) ? 1 : 0;
+    }
+
+    private Stream<IncidentEvent> allEvents() {
+        return Stream.of(others, held, failed).flatMap(EventStore::all);
+    }
+
+    /** Replaces what waits on this agent, by cluster. It is neither stored nor shared. */
+    public synchronized void showWaiting(Map<String, List<WaitingMessage>> byCluster) {
+        waiting = byCluster;
+    }
+
+    public synchronized List<WaitingMessage> waiting(String cluster) {
+        return List.copyOf(waiting.getOrDefault(cluster, List.of()));
     }
 
     private void keep(Acknowledgement next) {
@@ -181,8 +186,7 @@ public final class IncidentActivity {
 
     public synchronized ActivitySnapshot snapshot() {
         return new ActivitySnapshot(
-                List.copyOf(acknowledgements.values()),
-                events.values().stream().flatMap(List::stream).toList());
+                List.copyOf(acknowledgements.values()), allEvents().toList());
     }
 
     /** The acknowledgements of open incidents, and the events after this time. Ends are left out, because every agent records its own. */
@@ -191,8 +195,7 @@ public final class IncidentActivity {
                 open.values().stream()
                         .flatMap(incident -> Stream.ofNullable(acknowledgements.get(incident.id())))
                         .toList(),
-                events.values().stream()
-                        .flatMap(List::stream)
+                allEvents()
                         .filter(event ->
                                 event.at().isAfter(since) && !event.kind().equals(IncidentEvent.ENDED))
                         .toList());

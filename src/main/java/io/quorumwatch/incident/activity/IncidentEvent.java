@@ -1,8 +1,12 @@
 package io.quorumwatch.incident.activity;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One entry of an incident's timeline.
@@ -10,12 +14,24 @@ import java.util.Comparator;
  * @param incident the incident's id
  * @param kind one of the constants. It is text, because a later release may add kinds
  * @param subject the condition, the receiver or the author
- * @param detail the condition's member, the message's status or the note; may be empty
+ * @param detail the condition's member, the message's status or the note; may be empty. For a held or failed message it is never a bare
+ *     status, which an earlier release would take for the record of a delivery
+ * @param reason the key of a message's reason, or null. Earlier releases drop it, so it has no part in {@link #OLDEST_FIRST}
  */
-public record IncidentEvent(String incident, Instant at, String kind, String subject, String detail) {
+public record IncidentEvent(
+        String incident,
+        Instant at,
+        String kind,
+        String subject,
+        String detail,
+
+        @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        String reason) {
 
     public static final String ENDED = "ended";
     public static final String NOTIFIED = "notified";
+    public static final String HELD = "notification-held";
+    public static final String FAILED = "notification-failed";
     public static final String ACKNOWLEDGED = "acknowledged";
     public static final String UNACKNOWLEDGED = "unacknowledged";
     public static final String ACKNOWLEDGEMENT_EXPIRED = "acknowledgement-expired";
@@ -28,5 +44,9 @@ public record IncidentEvent(String incident, Instant at, String kind, String sub
     /** JSON has milliseconds, and a copy from another agent must be equal. */
     public IncidentEvent {
         at = at.truncatedTo(ChronoUnit.MILLIS);
+    }
+
+    public IncidentEvent(String incident, Instant at, String kind, String subject, String detail) {
+        this(incident, at, kind, subject, detail, null);
     }
 }

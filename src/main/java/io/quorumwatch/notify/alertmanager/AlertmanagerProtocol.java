@@ -9,11 +9,13 @@ import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryContext;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.DeliveryProtocol;
+import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.LateAlerts.Hold;
 import io.quorumwatch.notify.Notification;
 import io.quorumwatch.notify.OlderAgents;
 import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.Reason;
 import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import io.vertx.core.Future;
@@ -82,6 +84,11 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
 
     @Override
     public boolean sendsEndedPages() {
+        return true;
+    }
+
+    @Override
+    public boolean sendsEveryChange() {
         return true;
     }
 
@@ -179,13 +186,28 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         List<String> bodies = new ArrayList<>();
         Duration clockOffset = receiverClock.offset();
         for (Delivery each : batch) {
-            String body = outbox.render(each, context -> integration.render(each.alert(), context, now, clockOffset));
+            String body = outbox.render(
+                    each,
+                    Integration.Occasion.FIRST,
+                    reason(each),
+                    context -> integration.render(each.alert(), context, now, clockOffset));
             if (body != null) {
                 alerts.put(each, each.alert());
                 bodies.add(body);
             }
         }
         return bodies.isEmpty() ? null : new Notification(AlertmanagerIntegration.join(bodies), alerts, null);
+    }
+
+    /** Alertmanager notifies only of a label set that it does not have yet, and of its end. */
+    private Reason reason(Delivery delivery) {
+        if (!delivery.isPending()) {
+            return DeliveryReason.REPEAT;
+        }
+        if (delivery.alert().resolved()) {
+            return isReplaced(delivery.alert()) ? DeliveryReason.REPLACED : delivery.reason();
+        }
+        return delivery.expiresAt() == null ? delivery.reason() : DeliveryReason.TEXT_CHANGED;
     }
 
     @Override
@@ -264,7 +286,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
             labelSets.addReceipt(sent);
             // An alert that gives way to another one is no resolution of the incident.
             if (!sent.resolved() || sent.content().resolution() != null) {
-                shared.notified(outbox.receiver(), sent, Integration.Occasion.FIRST, true);
+                outbox.recorder().notified(delivery, sent, true);
             }
         }
         if (!delivery.isPending()) {

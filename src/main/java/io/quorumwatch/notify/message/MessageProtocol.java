@@ -11,6 +11,7 @@ import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.MissedAlerts;
 import io.quorumwatch.notify.Outages;
 import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.Reason;
 import io.quorumwatch.notify.Receipts;
 import io.quorumwatch.notify.Receiver;
 import io.quorumwatch.notify.SequentialProtocol;
@@ -69,7 +70,9 @@ final class MessageProtocol extends SequentialProtocol {
     }
 
     private boolean isHeld(Delivery delivery) {
-        return forPeople && !receiver.config().allChanges() && holds.holds(delivery, shared.nanos());
+        Reason hold = forPeople && !receiver.config().allChanges() ? holds.holdOf(delivery, shared.nanos()) : null;
+        delivery.holdNews(hold);
+        return hold != null;
     }
 
     private static boolean isWorthItsResolution(Alert alert) {

@@ -5,7 +5,9 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.News;
+import io.quorumwatch.notify.Reason;
 import io.quorumwatch.notify.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps news from chat and mail while its message would say something that often changes back within seconds. The news stays due, so it is
@@ -73,24 +76,26 @@ final class NewsHolds {
         }
     }
 
-    /** Returns whether the delivery's news must wait. Call it whenever the alert has changed, because it times the statements. */
-    boolean holds(Delivery delivery, long nanos) {
+    /** Returns why the delivery's news must wait, or null. Call it whenever the alert has changed, because it times the statements. */
+    @Nullable
+    Reason holdOf(Delivery delivery, long nanos) {
         Alert alert = delivery.alert();
         if (delivery.isUnannounced() || alert.resolved()) {
             unsettled.remove(delivery);
-            return !alert.resolved()
+            boolean quiet = !alert.resolved()
                     && !alert.severity().pages()
                     && (alert.news().says(Statement.NO_FAULT) || faultless.contains(alert.alias()));
+            return quiet ? DeliveryReason.NO_FAULT : null;
         }
         List<String> keys = alert.severity().pages() ? fleeting(alert.news()) : List.of();
         if (keys.isEmpty()) {
             unsettled.remove(delivery);
-            return false;
+            return null;
         }
         Unsettled known = unsettled.computeIfAbsent(delivery, same -> new Unsettled(nanos, new HashMap<>()));
         known.sinceNanos().keySet().retainAll(keys);
         keys.forEach(key -> known.sinceNanos().putIfAbsent(key, nanos));
-        return known.holdsAt(nanos) && !isUrgent(alert.news(), keys);
+        return known.holdsAt(nanos) && !isUrgent(alert.news(), keys) ? DeliveryReason.SETTLING : null;
     }
 
     /** Forgets the other deliveries. */

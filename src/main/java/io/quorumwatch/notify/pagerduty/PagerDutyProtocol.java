@@ -6,6 +6,7 @@ import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
+import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.Notification;
 import io.quorumwatch.notify.OlderAgents;
 import io.quorumwatch.notify.Outbox;
@@ -122,6 +123,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
             each.sendHere();
             if (!each.isPending()) {
                 table.replace(each, each.alert().revised(each.alert().firedAt()));
+                each.sendFor(DeliveryReason.REPEAT);
             }
         }
         updates.reviseAll();

@@ -210,6 +210,7 @@ final class Repeats {
 
     private void completed(Alert page, Schedule schedule, @Nullable Throwable error) {
         inFlight = null;
+        outbox.recorder().repeated(page, error);
         Duration retryAfter = error instanceof DeliveryFailure failure ? failure.retryAfter() : Duration.ZERO;
         pausedUntilNanos = shared.nanos() + Math.max(SPACING.toNanos(), retryAfter.toNanos());
         crossed.ended(page, shared.nanos());

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertTable;
 import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.Statement;
 import java.util.EnumSet;
 import java.util.HashSet;
@@ -39,12 +40,15 @@ final class Updates {
             List<String> due = table.dueNews(delivery);
             if (!due.isEmpty() && due.stream().noneMatch(key -> needsAction(key, alert))) {
                 withheld.add(delivery);
+                delivery.holdNews(DeliveryReason.RECOVERING);
                 return;
             }
         }
+        delivery.holdNews(null);
         table.reviseIfDue(delivery);
         if (!isRecoveringPage(alert) && withheld.remove(delivery) && !delivery.isPending() && !alert.resolved()) {
             table.replace(delivery, alert.revised(alert.content().at()));
+            delivery.sendFor(DeliveryReason.RELAPSE);
         }
     }
 

@@ -18,6 +18,7 @@ import { startButton } from './maintenance-dialog.js';
 import { memberTable } from './members.js';
 import { outageTable } from './outages.js';
 import { incidentUrl, runbookUrl } from './routes.js';
+import { waitingCard } from './timeline.js';
 import { topology } from './topology.js';
 import { incidentBadge, isRecovering, messagePage, notice } from './widgets.js';
 
@@ -99,6 +100,7 @@ export async function clusterPage({ overview, maintenance, faults }, name) {
         ${startButton(scopes, maintenance.writable)}
       </div>
       ${headline(content, now, incident ? footer(incident, now) : nothing)} ${demoControls(faults)}
+      ${incident ? nothing : waitingCard(summary, now)}
       ${cluster
         ? html`<div class="present">${answerCard(cluster.answers)} ${memberTable(cluster, now)} ${topology(cluster)}</div>
             ${conditions(cluster, now)}`

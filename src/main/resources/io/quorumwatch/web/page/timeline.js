@@ -1,7 +1,7 @@
 // @ts-check
-// What happened in an incident: its outages, each member's stops and returns, and who was notified or responded.
+// What happened in an incident: its outages, each member's stops and returns, its messages, and who responded.
 
-/** @import { Incident, TimelineEvent, Tone } from './types.js' */
+/** @import { Deliveries, Incident, TimelineEvent, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { byAuthor } from './acknowledgement.js';
 import { groupBy, names, seconds } from './format.js';
@@ -28,6 +28,8 @@ const ROWS = {
   'incident-resolved': ({ detail }) =>
     detail === 'removed' ? { tone: 'info', title: 'Incident closed: the cluster was removed' } : { tone: 'good', title: 'Incident resolved' },
   notified: ({ subject, detail }) => ({ tone: 'info', title: `Notified ${subject}`, note: detail }),
+  'notification-held': ({ subject, detail }) => ({ tone: 'unknown', title: `Held for ${subject}`, note: detail }),
+  'notification-failed': ({ subject, detail }) => ({ tone: 'bad', title: `Could not notify ${subject}`, note: detail }),
   acknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledged', subject), note: detail }),
   unacknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledgement undone', subject), note: detail }),
   'acknowledgement-expired': () => ({ tone: 'info', title: 'Acknowledgement expired' }),
@@ -41,14 +43,31 @@ export function timeline(incident, now) {
     <ol class="timeline">
       ${events.map((event) => {
         const { tone, title, note } = ROWS[event.kind](event, incident);
-        return html`<li class=${tone}>${time(event.at, now)}<div><b>${title}</b>${note ? html`<small class="line">${note}</small>` : nothing}</div></li>`;
+        return html`<li class=${tone}>${time(event.at, now)}<div><b>${title}</b>${line(note)}${line(event.explanation ?? event.reason)}</div></li>`;
       })}
     </ol>
+    ${waitingList(incident, now)}
+    ${incident.notifier && !incident.waiting ? line(`The agent ${incident.notifier} sends this cluster's messages, and shows what waits.`) : nothing}
   </section>`;
 }
 
+/** What waits for a cluster that has no incident, and so no timeline. @param {Deliveries} cluster @param {number} now */
+export const waitingCard = (cluster, now) => (cluster.waiting?.length ? html`<section class="card">${waitingList(cluster, now)}</section>` : nothing);
+
+/** @param {Deliveries} deliveries @param {number} now */
+function waitingList({ waiting = [] }, now) {
+  const rows = waiting.map(({ receiver, condition, subject, status, until, reason, explanation }) => {
+    const what = receiver ?? (subject ? `${condition} on ${subject}` : condition);
+    return html`<p><b>${what}</b>: ${status}${until ? html`, until ${time(until, now)}` : nothing}${line(explanation ?? reason)}</p>`;
+  });
+  return rows.length ? html`<h2 class="waiting">Waiting now</h2>${rows}` : nothing;
+}
+
+/** @param {string | undefined} text */
+const line = (text) => (text ? html`<small class="line">${text}</small>` : nothing);
+
 /** Receivers that got the same message in the same second share a row. No other events do. @param {TimelineEvent[]} events @returns {TimelineEvent[]} */
 const mergeReceivers = (events) =>
-  groupBy(events, (event) => (event.kind === 'notified' ? [event.detail, event.at.slice(0, 19)] : events.indexOf(event))).map((group) =>
+  groupBy(events, (event) => (event.kind === 'notified' ? [event.detail, event.reason, event.at.slice(0, 19)] : events.indexOf(event))).map((group) =>
     group.length > 1 ? { ...group[0], subject: names(group.map(({ subject }) => subject ?? null)) } : group[0],
   );

@@ -15,7 +15,23 @@ export interface MaintenanceWindow {
   author: string | null;
 }
 
-export interface ClusterBase {
+export interface WaitingMessage {
+  receiver: string | null;
+  condition: string | null;
+  subject: string | null;
+  status: string;
+  until: string | null;
+  reason: string;
+  explanation?: string;
+}
+
+/** Only the agent that notifies for a cluster knows what waits. */
+export interface Deliveries {
+  waiting?: WaitingMessage[];
+  notifier?: string;
+}
+
+export interface ClusterBase extends Deliveries {
   name: string;
   profile: string;
   status: string;
@@ -100,7 +116,7 @@ export interface Cause {
   next: string;
 }
 
-export interface Incident {
+export interface Incident extends Deliveries {
   id: string;
   watched: string;
   severity: string;
@@ -140,6 +156,8 @@ export interface TimelineEvent extends Downtime {
   kind: string;
   subject?: string;
   detail?: string;
+  reason?: string;
+  explanation?: string;
 }
 
 export interface Outage extends Downtime {

@@ -42,6 +42,39 @@ class IncidentActivityTest {
     }
 
     @Test
+    void heldAndFailedMessagesDisplaceNoOtherEvent() {
+        for (int i = 0; i < 200; i++) {
+            String kind = i % 2 == 0 ? IncidentEvent.HELD : IncidentEvent.FAILED;
+            activity.add(new IncidentEvent("kv-1", START.plusSeconds(i), kind, "chat" + i, "Firing (page): x", "page"));
+        }
+        for (int i = 200; i < 400; i++) {
+            activity.add(new IncidentEvent("kv-1", START.plusSeconds(i), IncidentEvent.NOTIFIED, "pager" + i, ""));
+        }
+
+        assertThat(activity.eventsOf("kv-1"))
+                .filteredOn(each -> each.kind().equals(IncidentEvent.NOTIFIED))
+                .hasSize(IncidentActivity.MAX_EVENTS_PER_INCIDENT)
+                .map(IncidentEvent::subject)
+                .startsWith("pager200");
+    }
+
+    @Test
+    void aCopyWithoutItsReasonIsTheSameEventInEitherOrder() throws IOException {
+        IncidentEvent whole = new IncidentEvent("kv-1", START, IncidentEvent.NOTIFIED, "chat", "Resolved", "resolved");
+        IncidentEvent relayed = new IncidentEvent("kv-1", START, IncidentEvent.NOTIFIED, "chat", "Resolved");
+        activity.add(relayed);
+        ActivitySnapshot older = ActivitySnapshot.decode(activity.snapshot().encode(), directory);
+        assertThat(new String(older.encode(), StandardCharsets.UTF_8)).doesNotContain("reason");
+
+        activity.add(whole);
+        activity.merge(older);
+
+        assertThat(ActivitySnapshot.decode(activity.snapshot().encode(), directory)
+                        .events())
+                .containsExactly(whole);
+    }
+
+    @Test
     void anOlderCopyDoesNotReviveALapsedAcknowledgement() {
         activity.acknowledge(incident(0, "m0"), "ann", "", START);
         ActivitySnapshot older = activity.snapshot();

@@ -143,8 +143,16 @@ public final class Statements {
                         || ground.neverLeads(fact.peers().get(0), from, at + TOLERANCE_MILLIS);
             // The lab has no Kubernetes.
             case NODE_NOT_READY, NODE_DELETED, POD_NOT_RUNNING -> member -> true;
-            case NO_LEADER, NO_MARGIN, AGENT_OVERLOADED, OUTAGE, DATA_LOST, ADDRESS_CHANGED, ENDED, OTHER ->
-                member -> false;
+            case NO_LEADER,
+                    NO_MARGIN,
+                    AGENT_OVERLOADED,
+                    OUTAGE,
+                    DATA_LOST,
+                    ADDRESS_CHANGED,
+                    ENDED,
+                    OTHER,
+                    THRESHOLD,
+                    NOT_EVALUATED -> member -> false;
         };
         boolean contradicted = switch (fact.kind()) {
             case NO_LEADER -> ground.clients().serves(from, until);

@@ -1,0 +1,107 @@
+package io.quorumwatch.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.cli.console.TerminalText;
+import io.quorumwatch.incident.activity.IncidentEvent;
+import io.quorumwatch.internal.JsonStreams;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** An incident's messages and what waits now, from the JSON of an incident or a cluster. An older agent has fewer of these fields. */
+final class DeliveryText {
+
+    private static final Map<String, String> OUTCOMES =
+            Map.of(IncidentEvent.NOTIFIED, "sent  ", IncidentEvent.HELD, "held  ", IncidentEvent.FAILED, "FAILED");
+
+    private DeliveryText() {}
+
+    /** The sections of {@code explain}, each after an empty line. */
+    static List<String> sections(JsonNode json) {
+        JsonNode escaped = TerminalText.escape(json);
+        List<String> lines = new ArrayList<>(messages(escaped));
+        lines.addAll(waiting(escaped));
+        if (escaped.hasNonNull("notifier")) {
+            lines.add("");
+            lines.add("The agent " + escaped.path("notifier").asText() + " sends this cluster's messages."
+                    + (escaped.has("waiting") ? "" : " Run explain there to see what waits."));
+        }
+        return lines;
+    }
+
+    private static List<String> messages(JsonNode incident) {
+        List<String> lines = new ArrayList<>();
+        for (JsonNode event : incident.path("events")) {
+            String outcome = OUTCOMES.get(event.path("kind").asText());
+            if (outcome != null) {
+                lines.add("  " + event.path("at").asText() + "  " + outcome + "  "
+                        + event.path("subject").asText() + "  "
+                        + event.path("detail").asText());
+                addReason(lines, event);
+            }
+        }
+        if (!lines.isEmpty()) {
+            lines.addAll(0, List.of("", "messages, oldest first"));
+        }
+        return lines;
+    }
+
+    private static List<String> waiting(JsonNode json) {
+        JsonNode waiting = json.path("waiting");
+        if (!waiting.isArray()) {
+            return List.of();
+        }
+        if (waiting.isEmpty()) {
+            return List.of("", "No message is waiting.");
+        }
+
+        List<String> lines = new ArrayList<>(List.of("", "waiting now"));
+        for (JsonNode each : waiting) {
+            lines.add("  " + describe(each));
+            addReason(lines, each);
+        }
+        return lines;
+    }
+
+    /** One line for each message that waits, for {@code status}. */
+    static List<String> brief(JsonNode clusters) {
+        return JsonStreams.values(clusters)
+                .flatMap(cluster -> JsonStreams.values(cluster.path("waiting"))
+                        .map(each -> "  WAITING  " + cluster.path("name").asText() + "  " + describe(each) + "  ("
+                                + each.path("reason").asText() + ")"))
+                .toList();
+    }
+
+    /** Names the cluster's latest resolved incident, or returns nothing. The API lists the newest first. */
+    static List<String> latestIncident(JsonNode incidents, String cluster) {
+        return JsonStreams.values(incidents)
+                .filter(each -> each.path("watched").asText().equals(cluster) && each.hasNonNull("resolved_at"))
+                .findFirst()
+                .map(TerminalText::escape)
+                .map(latest -> List.of(
+                        "",
+                        "Its latest incident was resolved at "
+                                + latest.path("resolved_at").asText() + ". For its messages, run: quorumwatch explain "
+                                + latest.path("id").asText()))
+                .orElse(List.of());
+    }
+
+    private static String describe(JsonNode waiting) {
+        String subject =
+                waiting.hasNonNull("subject") ? " on " + waiting.path("subject").asText() : "";
+        String what = waiting.hasNonNull("receiver")
+                ? waiting.path("receiver").asText()
+                : waiting.path("condition").asText() + subject;
+        return what + "  " + waiting.path("status").asText()
+                + (waiting.hasNonNull("until")
+                        ? ", until " + waiting.path("until").asText()
+                        : "");
+    }
+
+    private static void addReason(List<String> lines, JsonNode entry) {
+        if (entry.hasNonNull("reason")) {
+            String sentence = entry.path("explanation").asText();
+            lines.add("      " + entry.path("reason").asText() + (sentence.isEmpty() ? "" : ": " + sentence));
+        }
+    }
+}

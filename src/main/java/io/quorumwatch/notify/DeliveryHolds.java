@@ -1,0 +1,83 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.notify.HeldMessage.Effect;
+import io.quorumwatch.notify.Integration.Occasion;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads why a delivery has sent nothing yet from the results that its rows and holds have left on it. It decides nothing. */
+record DeliveryHolds(Outbox outbox, DeliveryProtocol protocol) {
+
+    /** Empty if it has nothing to send, or if its message is on its way. */
+    Optional<HeldMessage> of(Delivery delivery) {
+        if (delivery.isPending()) {
+            return ofMessage(delivery);
+        }
+        if (delivery.deferredChange != null) {
+            String status = Occasion.UPDATE.title(delivery.deferredChange.next());
+            return held(delivery, status, DeliveryReason.LATE_PAGE, delivery.openUntilNanos, Effect.DELAYS_UPDATE);
+        }
+        boolean upToDate = delivery.alert.resolved()
+                || delivery.retired
+                || (protocol.sendsEveryChange() && !delivery.isUnannounced());
+        return upToDate ? Optional.empty() : ofNews(delivery);
+    }
+
+    private Optional<HeldMessage> ofMessage(Delivery delivery) {
+        long nanos = outbox.shared().nanos();
+        boolean firing = !delivery.alert.resolved();
+        boolean fault = firing && delivery.opensOrRaises();
+        if (firing && delivery.awaitsReevaluation(nanos)) {
+            return held(delivery, DeliveryReason.REEVALUATION, delivery.heldUntilNanos, fault);
+        }
+        if (delivery.awaitsOutagePage(nanos)) {
+            return held(delivery, NewsRow.OUTAGE, delivery.outagePageDueNanos(), fault);
+        }
+
+        return switch (delivery.hold) {
+            case RECOVERING -> held(delivery, DeliveryReason.RECOVERING, null, fault);
+            case UNCONFIRMED -> held(delivery, DeliveryReason.UNCONFIRMED, null, fault);
+            case NONE ->
+                delivery.failedMessage != null || outbox.attempts().isFailing()
+                        ? held(delivery, DeliveryReason.RETRY, null, fault)
+                        : Optional.empty();
+        };
+    }
+
+    private Optional<HeldMessage> ofNews(Delivery delivery) {
+        boolean first = delivery.isUnannounced();
+        Optional<NewsTimer.Timed> next = delivery.newsTimer.next();
+        boolean fault = first || next.filter(news -> news.rule().reportsFault()).isPresent();
+        Reason hold = delivery.newsHold;
+        if (hold != null
+                && next.filter(news -> news.dueNanos() <= outbox.shared().nanos())
+                        .isPresent()) {
+            return held(delivery, hold, null, fault);
+        }
+        if (next.isPresent()) {
+            return held(delivery, next.get().rule().row(), next.get().dueNanos(), fault);
+        }
+        return first && delivery.alert.news().says(Statement.ROUTINE)
+                ? held(delivery, NewsRow.ABSENCE_GRACE, null, true)
+                : Optional.empty();
+    }
+
+    private Optional<HeldMessage> held(Delivery delivery, Reason reason, @Nullable Long untilNanos, boolean fault) {
+        String status = (delivery.opened ? Occasion.UPDATE : Occasion.FIRST).title(delivery.alert);
+        Effect effect = fault ? Effect.HIDES_FAULT : Effect.DELAYS_UPDATE;
+        return held(
+                delivery, status, reason, untilNanos, delivery.failedMessage != null ? Effect.FOLLOWS_FAILURE : effect);
+    }
+
+    private Optional<HeldMessage> held(
+            Delivery delivery, String status, Reason reason, @Nullable Long untilNanos, Effect effect) {
+        DeliveryContext shared = outbox.shared();
+        Instant until = untilNanos == null
+                ? null
+                : shared.clock().wall().plusNanos(untilNanos - shared.nanos()).truncatedTo(ChronoUnit.SECONDS);
+        Alert alert = delivery.alert;
+        return Optional.of(new HeldMessage(alert.cluster(), alert.content().id(), status, reason, until, effect));
+    }
+}
