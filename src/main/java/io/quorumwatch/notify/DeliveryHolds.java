@@ -25,23 +25,23 @@ record DeliveryHolds(Outbox outbox, DeliveryProtocol protocol) {
         return upToDate ? Optional.empty() : ofNews(delivery);
     }
 
+    /** A firing message counts as that of a fault, because it continues the wait of the news that made it due. */
     private Optional<HeldMessage> ofMessage(Delivery delivery) {
         long nanos = outbox.shared().nanos();
         boolean firing = !delivery.alert.resolved();
-        boolean fault = firing && delivery.opensOrRaises();
         if (firing && delivery.awaitsReevaluation(nanos)) {
-            return held(delivery, DeliveryReason.REEVALUATION, delivery.heldUntilNanos, fault);
+            return held(delivery, DeliveryReason.REEVALUATION, delivery.heldUntilNanos, firing);
         }
         if (delivery.awaitsOutagePage(nanos)) {
-            return held(delivery, NewsRow.OUTAGE, delivery.outagePageDueNanos(), fault);
+            return held(delivery, NewsRow.OUTAGE, delivery.outagePageDueNanos(), firing);
         }
 
         return switch (delivery.hold) {
-            case RECOVERING -> held(delivery, DeliveryReason.RECOVERING, null, fault);
-            case UNCONFIRMED -> held(delivery, DeliveryReason.UNCONFIRMED, null, fault);
+            case RECOVERING -> held(delivery, DeliveryReason.RECOVERING, null, firing);
+            case UNCONFIRMED -> held(delivery, DeliveryReason.UNCONFIRMED, null, firing);
             case NONE ->
                 delivery.failedMessage != null || outbox.attempts().isFailing()
-                        ? held(delivery, DeliveryReason.RETRY, null, fault)
+                        ? held(delivery, DeliveryReason.RETRY, null, firing)
                         : Optional.empty();
         };
     }

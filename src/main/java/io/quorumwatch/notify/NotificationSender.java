@@ -271,7 +271,7 @@ final class NotificationSender {
             }
 
             // A pager shows nobody the resolution of an alert that it never had.
-            boolean unseen = alert.resolved() && protocol.sendsEndedPages();
+            boolean unseen = alert.resolved() && !delivery.opened && protocol.sendsEndedPages();
             if (!unseen && !delivery.message().reason().onlyRefreshes()) {
                 outbox.silences().end(alert.cluster());
             }

@@ -2,9 +2,11 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -17,6 +19,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -82,6 +85,38 @@ class MessageRecordTest {
                         each -> each.outcome() == MessageEvent.Outcome.SENT && each.reason() == NewsRow.ABSENCE_GRACE)
                 .map(MessageEvent::waited)
                 .containsExactly(Duration.ofMinutes(3));
+    }
+
+    @Test
+    void aFurtherMemberThatWaitsForItsPageIsNotSkipped() {
+        IncidentDraft draft = stopMember();
+        world.advance(200);
+        List<IncidentCondition> both = Stream.of("m1", "m2")
+                .map(member ->
+                        new IncidentCondition("member-down", member, Severity.WARNING, draft.openedAt, true, null))
+                .toList();
+        Map<String, String> down = Map.of("m1", "down", "m2", "down");
+        List<RankedCause> causes = List.of(Trouble.cause("member-stopped", "Start it."));
+        draft.publish(Severity.WARNING, both, causes, new Impact(Impact.Service.UNKNOWN, down));
+        world.advance(4);
+        draft.publish(Severity.WARNING, both, causes, new Impact(Impact.Service.NOT_SERVING, down));
+        world.advance(12);
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(30);
+
+        assertThat(log(SLACK)).contains("SENT Updated (page) page").noneMatch(line -> line.startsWith("SKIPPED"));
+    }
+
+    @Test
+    void theResolutionOfADeliveredPageSkipsNoUpdate() {
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(30);
+        world.diagnose("kv", Trouble.cause("unknown", "Read the log."), Trouble.OUTAGE);
+        world.advance(2);
+        world.recover("kv");
+        world.advance(30);
+
+        assertThat(log(PAGER)).containsExactly("SENT Firing (page) page", "SENT Resolved resolved");
     }
 
     @Test
@@ -248,13 +283,15 @@ class MessageRecordTest {
         assertThat(timeline(world.open.get("kv").id(), ALERTMANAGER)).hasSize(1);
     }
 
-    private void stopMember() {
+    @CanIgnoreReturnValue
+    private IncidentDraft stopMember() {
         IncidentDraft draft = new IncidentDraft(world);
         draft.publish(
                 Severity.WARNING,
                 List.of(new IncidentCondition("member-down", "m2", Severity.WARNING, draft.openedAt, true, null)),
                 List.of(Trouble.cause("member-stopped", "Start it.")),
                 new Impact(Impact.Service.SERVING, Map.of("m2", "down")));
+        return draft;
     }
 
     /** What the default log has of {@code kv} at this receiver. */
