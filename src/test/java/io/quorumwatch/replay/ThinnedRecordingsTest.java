@@ -1,5 +1,6 @@
 package io.quorumwatch.replay;
 
+import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
@@ -30,7 +31,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Replays recordings with only the scrapes that a longer interval would make, and compares the pages with the pinned ones. Each recording
- * gets the longest interval that its outage outlasts. A build replays a third of them; {@code -Drecordings=.} replays all.
+ * gets the longest interval for two of which it pages, if there is one. A build replays the exceptions and a third of the others;
+ * {@code -Drecordings=.} replays all.
  */
 @Tag("simulation")
 @Execution(ExecutionMode.CONCURRENT)
@@ -48,36 +50,62 @@ class ThinnedRecordingsTest {
             "vault/full-disk",
             "vault/killed-leader");
 
-    private static final String LOG_ADVANCES = "pages late or only warns, because the log advances between scrapes";
+    /** What a recording does instead of keeping its promise about pages: the seconds of its wakes, and whether chat gets a message. */
+    private record Limit(String reason, List<Long> wakes, boolean reachesChat) {}
+
+    private static final String LOG_ADVANCES = "the log advances between scrapes";
+    private static final String CUT_OFF = "one member is cut off or lags while the cluster serves";
 
     /** The recordings whose pages break a promise, which the manual states as limits. The other promises are still checked. */
-    private static final Map<String, String> EXCEPTIONS = Map.of(
-            "etcd/all-disks-slow", LOG_ADVANCES,
-            "etcd/list-storm", LOG_ADVANCES,
-            "vault/audit-path-missing", LOG_ADVANCES,
-            "mosaik/late-relay-3", "a boot that fails pages a second after the bound",
-            "netsy/client-ports-closed", "the remaining client checks only warn",
-            "netsy/primary-killed", "pages, although the failover does not by default",
-            "netsy/storage-slow-then-down", "slow writes page late, because their rule has a window of 12 s",
-            "patroni/clean-reboot", "pages, because the orderly stop of the primary falls between scrapes",
-            "patroni/stalled-disk-follower", "pages for failing writes at the end, where the default only returns 503");
+    private static final Map<String, Limit> EXCEPTIONS = Map.ofEntries(
+            entry("etcd/all-disks-slow", pagesAt(200, LOG_ADVANCES)),
+            entry("vault/audit-path-missing", pagesAt(145, LOG_ADVANCES)),
+            entry("etcd/list-storm", onlyWarns(LOG_ADVANCES)),
+            entry("etcd/restored-on-one-host", pagesAt(68, "a split pages late")),
+            entry("mosaik/late-relay-3", pagesAt(36, "a boot that fails pages a second after the bound")),
+            entry("vault/openbao-majority-silent", pagesAt(175, "the one remaining standby needs more scrapes")),
+            entry("netsy/client-ports-closed", onlyWarns("only the client checks remain")),
+            entry("netsy/storage-slow-then-down", pagesAt(240, "the rule for slow writes has a window of 12 s")),
+            entry("netsy/primary-killed", pagesAt(163, "a failover pages")),
+            entry("patroni/clean-reboot", pagesAt(23, "the orderly stop of the primary falls between scrapes")),
+            entry("patroni/stalled-disk-follower", pagesAt(57, "failing writes page where the default returns 503")),
+            entry("zipnet/leader-flaps-modelled", pagesAt(104, "two scrapes in a row fall into elections")),
+            entry("consul/cut-off-reader", new Limit(CUT_OFF, List.of(), false)),
+            entry("consul/gossip-blocked", onlyWarns(CUT_OFF)),
+            entry("consul/isolate-follower", onlyWarns(CUT_OFF)),
+            entry("etcd/mtu", onlyWarns(CUT_OFF)),
+            entry("etcd/peer-port-inbound", onlyWarns(CUT_OFF)),
+            entry("etcd/throttled-link", onlyWarns(CUT_OFF)),
+            entry("vault/isolate-follower", onlyWarns(CUT_OFF)),
+            entry("zookeeper/one-way-outbound", onlyWarns(CUT_OFF)));
 
-    /** Its members refuse scrapes one after another, and chat says that two have stopped before health fails. */
-    private static final String HEALTH_LAGS = "zookeeper/adminserver-off";
+    /** A member refuses scrapes while it runs, so chat says that two have stopped before health fails. */
+    private static final Set<String> HEALTH_LAGS = Set.of("zookeeper/adminserver-off", "zookeeper/behind-nat");
+
+    private static Limit pagesAt(long second, String reason) {
+        return new Limit(reason, List.of(second), true);
+    }
+
+    private static Limit onlyWarns(String reason) {
+        return new Limit(reason, List.of(), true);
+    }
 
     static Stream<Arguments> cases() {
         return RecordingIndex.entries().stream()
                 .map(RecordingIndex.Entry::name)
                 .filter(ThinnedRecordingsTest::isSelected)
                 // An interop scrape carries the findings since the one before, which thinning would discard.
-                .filter(recording -> !recording.startsWith("interop/") && !recording.equals(HEALTH_LAGS))
+                .filter(recording -> !recording.startsWith("interop/"))
                 .flatMap(ThinnedRecordingsTest::cases);
     }
 
     private static boolean isSelected(String recording) {
         String pattern = System.getProperty("recordings");
         return pattern == null
-                ? recording.hashCode() % 3 == 0 || REGRESSIONS.contains(recording)
+                ? recording.hashCode() % 3 == 0
+                        || REGRESSIONS.contains(recording)
+                        || EXCEPTIONS.containsKey(recording)
+                        || HEALTH_LAGS.contains(recording)
                 : Pattern.compile(pattern).matcher(recording).find();
     }
 
@@ -88,9 +116,12 @@ class ThinnedRecordingsTest {
         }
         long own = clusters.get(0).pollEvery().toSeconds();
         PinnedPages pinned = PinnedPages.of(recording);
-        return INTERVALS.stream()
+        List<Integer> possible = INTERVALS.stream()
                 .filter(each -> each > own && each % own == 0 && 4L * each <= pinned.length())
-                .filter(each -> !pinned.pagesForOutage() || pinned.outageOutlastsPageBy(2L * each))
+                .toList();
+        return Stream.concat(
+                        possible.stream().filter(each -> pinned.pagesFor(2L * each)),
+                        pinned.pagesForOutage() ? Stream.empty() : possible.stream())
                 .limit(1)
                 .map(each -> Arguments.of(recording, each));
     }
@@ -108,21 +139,29 @@ class ThinnedRecordingsTest {
 
         SettingsOutcome outcome = replay(recording, drawn.withoutWaits());
 
-        if (EXCEPTIONS.containsKey(recording)) {
+        Limit known = EXCEPTIONS.get(recording);
+        if (known != null) {
             CHECKED.add("known exceptions");
-            return;
-        }
-        if (pinned.pagesForOutage()) {
+            assertThat(new Limit(
+                            known.reason(),
+                            outcome.wakes().stream().map(outcome::second).toList(),
+                            !outcome.chat.isEmpty()))
+                    .as("%s: %s", drawn, outcome)
+                    .isEqualTo(known);
+        } else if (pinned.pagesForOutage()) {
             CHECKED.add("pages by T plus two intervals");
             long bound = pinned.firstPage() + 2L * interval + 1;
             assertThat(outcome.wakes())
                     .as("%s by %d s: %s", drawn, bound, outcome)
                     .anyMatch(each -> outcome.second(each) <= bound);
+        } else if (pinned.pagesFor(2L * interval)) {
+            CHECKED.add("a lasting page without an outage is sent");
+            assertThat(outcome.wakes()).as("%s: %s", drawn, outcome).isNotEmpty();
         } else if (!pinned.pages()) {
             CHECKED.add("no page without a pinned one");
             assertThat(outcome.wakes()).as("%s: %s", drawn, outcome).isEmpty();
         }
-        if (pinned.isQuietAbsence()) {
+        if (known == null && pinned.isQuietAbsence()) {
             CHECKED.add("one absent member is quiet");
             assertThat(outcome.chat).as("%s: %s", drawn, outcome).isEmpty();
         }
@@ -163,7 +202,12 @@ class ThinnedRecordingsTest {
         if (outcome.reportedStoppedMajority) {
             CHECKED.add("health agrees that a majority has stopped");
         }
-        assertThat(outcome.violations).as("%s: %s", settings, outcome).isEmpty();
+        assertThat(Set.copyOf(outcome.violations))
+                .as("%s: %s", settings, outcome)
+                .isEqualTo(
+                        HEALTH_LAGS.contains(recording)
+                                ? Set.of("health is 200 while chat says that a majority has stopped")
+                                : Set.of());
         return outcome;
     }
 
