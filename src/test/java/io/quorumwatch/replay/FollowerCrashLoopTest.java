@@ -2,6 +2,7 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
@@ -95,6 +96,28 @@ class FollowerCrashLoopTest {
         crash(2, 4);
 
         assertThat(loop(2)).isEqualTo(Severity.PAGE);
+    }
+
+    @Test
+    void aStartEndsAnOutageEvenIfThePeersShowThatFirst() {
+        watch("profile: etcd", 3);
+        crash(2, 2);
+        cluster.member(1).stop();
+        cluster.member(2).stop();
+        cluster.member(0).set("leads", 0).set("hears-leader", 0);
+        cluster.run(6);
+
+        cluster.member(0).set("leads", 1).set("hears-leader", 1).set("majority-index", 100);
+        cluster.member(2).failure = ScrapeFailure.TIMEOUT;
+        for (int index = 101; index < 104; index++) {
+            cluster.member(0).set("commit-index", index).set("majority-index", index);
+            cluster.run(1);
+        }
+        assertThat(cluster.watch.clusterState().timeline().isDown()).isFalse();
+        cluster.member(2).set("commit-index", 103).start();
+        cluster.run(20);
+
+        assertThat(loop(2)).isEqualTo(Severity.WARNING);
     }
 
     @Test

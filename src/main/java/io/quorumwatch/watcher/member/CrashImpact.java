@@ -5,12 +5,10 @@ import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.picture.Claim;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 
 /** How one member's stops and starts relate to the service of its cluster. Not thread-safe. */
 final class CrashImpact {
@@ -20,6 +18,9 @@ final class CrashImpact {
     private boolean refusing;
     private boolean leads;
     private Instant stoppedAt = Instant.MIN;
+
+    /** The last scrape before its latest start. Its peers can show the end of an outage before a scrape shows that start. */
+    private Instant beforeStartAt = Instant.MIN;
 
     /** The last scrape of the latest process that ended while it led. */
     private Instant lostLeaderAt = Instant.MIN;
@@ -38,6 +39,11 @@ final class CrashImpact {
         if (refused && !refusing) {
             stoppedAt = reading.answeredAt();
         }
+        if (refused) {
+            beforeStartAt = reading.answeredAt();
+        } else if (reading.restarted()) {
+            beforeStartAt = Instants.later(beforeStartAt, scrapedAt);
+        }
         refusing = refused;
         if (reading.failure() == null) {
             leads = Claim.of(reading.signals()).leads();
@@ -55,13 +61,13 @@ final class CrashImpact {
             return restarts;
         }
         Instant latest = restarts.get(restarts.size() - 1);
-        ServiceTimeline timeline = cluster.timeline();
-        // A log can report the start before the next scrape extends the timeline.
-        Instant at = Instants.earlier(latest, Objects.requireNonNullElse(timeline.until(), latest));
+        // A start that only a log has reported has no such scrape.
+        boolean scraped = beforeStartAt.isAfter(restarts.size() > 1 ? restarts.get(restarts.size() - 2) : Instant.MIN);
+        Instant earliest = scraped ? Instants.earlier(beforeStartAt, latest) : latest;
         boolean repairs = !stoppedAt.isAfter(latest)
-                && timeline.downtimes().stream()
-                        .anyMatch(downtime -> downtime.from().isBefore(at)
-                                && !downtime.until().isBefore(at));
+                && cluster.timeline().downtimes().stream()
+                        .anyMatch(downtime -> downtime.from().isBefore(latest)
+                                && !downtime.until().isBefore(earliest));
         return repairs ? restarts.subList(0, restarts.size() - 1) : restarts;
     }
 
