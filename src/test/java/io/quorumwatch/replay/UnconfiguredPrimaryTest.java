@@ -61,7 +61,9 @@ class UnconfiguredPrimaryTest {
 
         assertThat(replayed.healthBetween(5, SUCCEEDED)).contains(HealthStatus.NOT_READY);
         assertThat(replayed.healthBetween(SUCCEEDED, Replayed.END)).doesNotContain(HealthStatus.NOT_READY);
-        assertThat(replayed.incidentAt(Replayed.END).summary()).contains("pg-4");
+        // A further fault behind the stopped node would send no message.
+        assertThat(replayed.incidentAt(Replayed.END).situations().get(0).title())
+                .contains("pg-4");
     }
 
     @Test

@@ -52,6 +52,15 @@ causes:
         `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl.
       action: {inspect: log}
       then: {inspect: process}
+  primary-unwatched:
+    summary: The primary is not in the agent's configuration, so its writes are unchecked.
+    when: [primary-unwatched]
+    scope: cluster
+    before: member-stopped
+    remedy:
+      step: Run `patronictl list` to see the primary, and add it to the members of {cluster} in the agent's configuration.
+      action: {inspect: status}
+      then: {repair: agent}
   dcs-down:
     summary: The distributed configuration store (DCS) is down, so no node can take or keep the leader lock.
     proof: The agent watches the cluster in the parameter dcs, and that does not serve.

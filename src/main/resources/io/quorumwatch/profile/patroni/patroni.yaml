@@ -268,9 +268,6 @@ rules:
     summary: the primary is not in the agent's configuration, so its writes are unchecked
     description: Another node holds the leader lock, and replicas stream from it. The agent can neither check its writes nor see its faults.
     blind-spot: none
-    remedy: Run `patronictl list` to see the primary, and add it to the members of {cluster} in the agent's configuration.
-    action: {inspect: status}
-    then: {repair: agent}
   promotion-stuck:
     concern: leader
     value: holds-lock
