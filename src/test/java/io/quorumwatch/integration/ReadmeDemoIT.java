@@ -50,6 +50,7 @@ class ReadmeDemoIT {
                 run(blocks.get(5));
                 var unusedRecovery =
                         subscriber.awaitLine("the recovery", Waiting.LIMIT, "acme.mainnet is healthy"::equals);
+                assertThat(subscriber.output()).noneMatch(line -> line.contains("DEBUG"));
             }
             awaitOutput(blocks.get(0), "200 OK");
 

@@ -1,5 +1,7 @@
 package example;
 
+import io.netty.util.internal.logging.InternalLoggerFactory;
+import io.netty.util.internal.logging.JdkLoggerFactory;
 import io.vertx.core.AbstractVerticle;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocket;
@@ -28,6 +30,11 @@ public final class BridgeFollower extends AbstractVerticle {
     }
 
     public static void main(String[] arguments) {
+        // Only for running this file on its own: the agent's jar has Logback, which prints debug lines unless it is
+        // configured.
+        InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
+        System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.JULLogDelegateFactory");
+
         String agent = arguments.length > 1 ? arguments[1] : "127.0.0.1:9745";
         var unused = Vertx.vertx().deployVerticle(new BridgeFollower(arguments[0], agent, System.out::println));
     }
