@@ -28,7 +28,7 @@ public enum NewsRow implements Reason {
             RowWait.GRACE.but(RowWait.NEVER, "for what follows from the absence", it -> it.kind() != Statement.MEMBER)),
 
     SAME_STEP(
-            "The step only asks to run the same command for another member, and protects no data.",
+            "The step only asks to run the same command for another member, and protects no data on a failing one.",
             it -> it.begins(Statement.ACTION) && SituationStatements.repeatsStep(it.key(), it.news()),
             RowWait.NEVER),
 

@@ -230,12 +230,16 @@ final class SituationStatements {
                 || PROTECTIVE_COMMANDS.stream().anyMatch(command -> key.startsWith(RUN + command));
     }
 
-    /** Whether the latest message gave the same step, and asked to run this command, which protects no data, for other members. A further failure is news by itself. */
+    /**
+     * Whether the latest message gave the same step, and asked to run this command for other members. A step for every member grows as they
+     * return, which is no news. To protect the data of a further failing member is.
+     */
     static boolean repeatsStep(String key, News news) {
         int endOfCommand = key.indexOf(' ', RUN.length());
         return continuesProcedure(key, news)
-                && !protectsData(key, news)
                 && endOfCommand > 0
+                && !(protectsData(key, news)
+                        && news.current().contains(Statement.MEMBER.key(key.substring(endOfCommand + 1))))
                 && news.latest().stream()
                         .anyMatch(said -> said.startsWith(key.substring(0, endOfCommand + 1))
                                 && news.current().contains(said));

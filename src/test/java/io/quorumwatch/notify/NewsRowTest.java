@@ -60,7 +60,12 @@ class NewsRowTest {
             gets(NewsRow.ABSENCE_GRACE, 180, "+MEMBER:m1", "").adding("ROUTINE:MEMBER:m1"),
             gets(NewsRow.ABSENCE_GRACE, NEVER, "+SEVERITY:info", "").adding("ROUTINE:SEVERITY:info"),
             gets(NewsRow.SAME_STEP, NEVER, "+ACTION:run disarm m2", WARNS + ",FIRST_STEP:x,ACTION:run disarm m1"),
-            gets(NewsRow.URGENT_STEP, 10, "+ACTION:run backup m2", WARNS + ",FIRST_STEP:x,ACTION:run backup m1"),
+            gets(
+                    NewsRow.URGENT_STEP,
+                    10,
+                    "+ACTION:run backup m2",
+                    WARNS + ",FIRST_STEP:x,ACTION:run backup m1,MEMBER:m2"),
+            gets(NewsRow.SAME_STEP, NEVER, "+ACTION:run backup m2", WARNS + ",FIRST_STEP:x,ACTION:run backup m1"),
             gets(NewsRow.PAGE, 0, "+SEVERITY:page", WARNS),
             gets(NewsRow.PAGE, 0, "+PAGE:security", PAGES),
             gets(NewsRow.OUTAGE, 0, "+OUTAGE:not_serving", PAGES + ",NOT_PROVEN:"),
