@@ -19,12 +19,13 @@ class RoundDowntimeTest {
 
     @ParameterizedTest
     @CsvSource({"ticket-renewed, 73", "aggregator-cut, 78"})
-    void downtimeRunsFromOneRoundToTheNext(String recording, long seconds) {
+    void downtimeRunsFromTheMissedRoundToTheNext(String recording, long seconds) {
         List<Incident> incidents = Replayed.of("recordings/zipnet/" + recording).incidents();
         Durations stated = incidents.get(incidents.size() - 1).durations();
 
         assertThat(stated.outages()).isOne();
-        assertThat(stated.downMs()).isCloseTo(seconds * 1000, within(2000L));
+        long roundPeriod = 3;
+        assertThat(stated.downMs()).isCloseTo((seconds - roundPeriod) * 1000, within(2000L));
         assertThat(stated.degradedMs()).as("no longer than the recording").isLessThan(170_000);
     }
 
