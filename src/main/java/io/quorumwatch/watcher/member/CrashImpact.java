@@ -3,6 +3,7 @@ package io.quorumwatch.watcher.member;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.Claim;
@@ -56,7 +57,7 @@ final class CrashImpact {
      *
      * @param restarts oldest first
      */
-    List<Instant> withoutRepair(List<Instant> restarts, ClusterState cluster) {
+    List<Instant> withoutRepair(List<Instant> restarts, ClusterState cluster, Instant now) {
         if (restarts.isEmpty()) {
             return restarts;
         }
@@ -64,11 +65,19 @@ final class CrashImpact {
         // A start that only a log has reported has no such scrape.
         boolean scraped = beforeStartAt.isAfter(restarts.size() > 1 ? restarts.get(restarts.size() - 2) : Instant.MIN);
         Instant earliest = scraped ? Instants.earlier(beforeStartAt, latest) : latest;
-        boolean repairs = !stoppedAt.isAfter(latest)
+        boolean repairs = !hasStoppedAgain(latest, cluster.plan(), now)
                 && cluster.timeline().downtimes().stream()
                         .anyMatch(downtime -> downtime.from().isBefore(latest)
                                 && !downtime.until().isBefore(earliest));
         return repairs ? restarts.subList(0, restarts.size() - 1) : restarts;
+    }
+
+    /** With a longer wait for outages, a stop counts only once its outage would show, or its page would bypass that wait. */
+    private boolean hasStoppedAgain(Instant restart, WatchPlan plan, Instant now) {
+        return stoppedAt.isAfter(restart)
+                && (LongerWaits.forOutage(plan).isZero()
+                        || !now.isBefore(
+                                stoppedAt.plus(plan.electionAllowance()).plus(Timing.SOON)));
     }
 
     /**

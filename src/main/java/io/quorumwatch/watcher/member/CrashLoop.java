@@ -74,7 +74,7 @@ final class CrashLoop implements MemberRule {
         WatchPlan plan = view.plan();
         StartHistory history = history(member.name());
         List<Instant> crashes = crashes(now, view, member);
-        List<Instant> restarts = impact(member.name()).withoutRepair(crashes, view.state());
+        List<Instant> restarts = impact(member.name()).withoutRepair(crashes, view.state(), now);
         Instant quietAt = quietAt(crashes);
         long recent =
                 beyondPasses(restarts, now.minus(WARNING_WINDOW), view, member).size();
