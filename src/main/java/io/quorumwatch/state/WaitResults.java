@@ -2,13 +2,10 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.WaitResult.Reason;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Internal: the result of one cluster's waits, for each firing condition and each absence that does not count yet. */
@@ -29,14 +26,6 @@ public record WaitResults(String cluster, List<WaitResult> results) {
 
     public boolean anyWaits() {
         return results.stream().anyMatch(each -> each.delay() != null);
-    }
-
-    /** The members that are absent, although their {@code member-down} does not count yet. */
-    public Set<String> awaitedMembers() {
-        return results.stream()
-                .filter(each -> each.waitsFor(Reason.ABSENCE) && Condition.MEMBER_DOWN.isOf(each.verdict()))
-                .flatMap(each -> Stream.ofNullable(each.verdict().subject()))
-                .collect(Collectors.toUnmodifiableSet());
     }
 
     /**
