@@ -86,7 +86,7 @@ final class NotifyCommand extends CommandGroup {
             if (cluster != null
                     && skipped.size() == config.notification().receivers().size()) {
                 throw CommandFailure.failed(
-                        "no receiver matches the cluster " + cluster + ", so its alerts reach nobody");
+                        "no receiver matches the cluster " + cluster + ", so its on-call alerts reach nobody");
             }
             return results.stream().allMatch(result -> result.error() == null) ? ExitCode.OK : ExitCode.FAILED;
         } finally {
@@ -126,7 +126,7 @@ final class NotifyCommand extends CommandGroup {
         } else {
             console.out()
                     .printf(
-                            "%-12s  %s  skipped: its match excludes the cluster%n",
+                            "%-12s  %s  skipped: its match excludes the alert%n",
                             skipped.kind().key(), skipped.receiver());
         }
     }

@@ -20,7 +20,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A synthetic incident for testing receivers. It has its own cluster name, so it cannot resolve or inhibit a real alert. */
@@ -49,7 +48,7 @@ public final class TestNotification {
     private final String agentId;
     private final AgentClock clock;
 
-    /** With a cluster, it has that cluster's labels, and reaches only the receivers of its alerts. */
+    /** With a cluster, it has that cluster's labels, and reaches only the receivers of its on-call alerts. */
     public TestNotification(String agentId, Severity severity, @Nullable ClusterConfig cluster, AgentClock clock) {
         routedAs = cluster;
         Map<String, String> labels =
@@ -91,11 +90,8 @@ public final class TestNotification {
     private boolean reaches(Receiver receiver, NotifySettings settings) {
         ClusterConfig cluster = routedAs;
         return cluster == null
-                || Stream.of(Audience.values())
-                        .anyMatch(audience -> receiver.routes(
-                                cluster.name(),
-                                settings.labels().with(cluster.options().labels()),
-                                audience));
+                || receiver.routes(
+                        cluster.name(), settings.labels().with(cluster.options().labels()), Audience.ON_CALL);
     }
 
     /** Tries every matching receiver and the heartbeat once, in parallel and regardless of its minimum severity. */

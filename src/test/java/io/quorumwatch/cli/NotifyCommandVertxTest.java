@@ -128,7 +128,8 @@ class NotifyCommandVertxTest {
 
     @Test
     void aClustersTestReachesOnlyTheReceiversThatMatchIt() throws IOException {
-        String others = "{url: 'http://MOCK/web', match: {labels: {team: web}}}";
+        String others =
+                "{url: 'http://MOCK/web', match: {labels: {team: web}}}, {url: 'http://MOCK/security', match: {audience: security}}";
         String receivers = "labels: {site: eu}, webhooks: [" + others
                 + ", {url: 'http://MOCK/name', match: {cluster: kv}, min-severity: critical},"
                 + " {url: 'http://MOCK/labels', match: {labels: {team: storage, site: eu}}}]";
@@ -138,7 +139,7 @@ class NotifyCommandVertxTest {
         assertThat(ended.code()).isZero();
         assertThat(ended.outLines())
                 .filteredOn(line -> line.contains("skipped"))
-                .hasSize(1);
+                .hasSize(2);
         assertThat(mock.requests()).extracting(MockReceiver.Request::uri).containsOnly("/name", "/labels");
         assertThat(mock.requests())
                 .allMatch(request -> request.json().getString("watched").equals("quorumwatch-test"));
