@@ -1,6 +1,8 @@
 package io.quorumwatch.cli.check;
 
 import io.quorumwatch.catalogue.Cadence;
+import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
@@ -51,7 +53,8 @@ final class IntervalWarnings {
                 + DurationText.format(usual.plus(delay)) + ", which is " + DurationText.format(delay)
                 + " longer than with the default of " + DurationText.format(cadence.usual())
                 + "; slow disks and splits can take longer"
-                + (plan.cluster().profile().equals("patroni")
+                + (plan.serviceNeeds().kind() == ServiceNeeds.Kind.PRIMARY
+                                && plan.timing(Condition.SPLIT_BRAIN_RISK) != null
                         ? ", and a clean reboot of the primary's host can page"
                         : "");
     }

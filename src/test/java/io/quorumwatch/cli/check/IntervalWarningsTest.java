@@ -20,6 +20,14 @@ class IntervalWarningsTest {
     }
 
     @Test
+    void warnsOfTheRebootOfAPrimary() throws InvalidConfigException {
+        assertThat(warningsFor("patroni", "poll-every: 30s"))
+                .singleElement()
+                .asString()
+                .endsWith("a clean reboot of the primary's host can page");
+    }
+
+    @Test
     void addsALongerWaitForOutages() throws InvalidConfigException {
         assertThat(warnings("scrape_interval: 30s, thresholds: {cluster-not-ready: 5m}"))
                 .singleElement()
@@ -37,9 +45,14 @@ class IntervalWarningsTest {
     }
 
     private static List<String> warnings(String... settings) throws InvalidConfigException {
+        return warningsFor("etcd", settings);
+    }
+
+    private static List<String> warningsFor(String profile, String... settings) throws InvalidConfigException {
         StringBuilder yaml = new StringBuilder("clusters:\n");
         for (int i = 0; i < settings.length; i++) {
-            yaml.append("  - {name: kv%d, profile: etcd, members: ['m%d:2379'], %s}\n".formatted(i, i, settings[i]));
+            yaml.append(
+                    "  - {name: kv%d, profile: %s, members: ['m%d:2379'], %s}\n".formatted(i, profile, i, settings[i]));
         }
         return ConfigWarning.of(
                         ConfigLoader.parse(yaml.toString(), Path.of("test.yaml"), TestClusters.VOCABULARY),
