@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
@@ -218,7 +219,13 @@ class PlannedWorkTest {
         committee.fires("bond-missing", "m1", Severity.PAGE, Map.of("missing", 1));
         assertThat(told()).isEmpty();
         committee.cannotJudge("bond-missing", "m1", Severity.PAGE, UnknownReason.NOT_LOOKED_YET);
-        assertThat(review()).isNull();
+        Incident before = Objects.requireNonNull(committee.ledger.open());
+        Incident after = Objects.requireNonNull(review());
+        assertThat(after.conditions()).isEqualTo(before.conditions());
+        assertThat(after.facts())
+                .filteredOn(fact -> !before.facts().contains(fact))
+                .extracting(IncidentFact::kind)
+                .containsExactly(IncidentFact.Kind.NOT_EVALUATED);
         assertThat(told(Objects.requireNonNull(committee.ledger.open()))).isEmpty();
 
         committee
