@@ -14,6 +14,7 @@ import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Reachability;
 import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.UnconfiguredPrimary;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -77,6 +78,7 @@ final class RestartCheck {
         RestartAdvice advice = checkRefusals(policy.refusals().stream().filter(RestartPolicy.Refusal::protectsData))
                 .or(this::checkDropped)
                 .or(this::checkFence)
+                .or(this::checkOutdatedPrimary)
                 .or(this::checkSharedId)
                 .or(this::checkOwnView)
                 .orElseGet(() -> checkMember(notBefore));
@@ -125,6 +127,12 @@ final class RestartCheck {
 
     private Optional<RestartAdvice> checkFence() {
         return fence(target).map(fence -> advice(Reason.DATA_AT_RISK, List.of(target.name()), text.fenced(fence)));
+    }
+
+    private Optional<RestartAdvice> checkOutdatedPrimary() {
+        return new UnconfiguredPrimary(state, now).hasOutdated(target.name())
+                ? Optional.of(advice(Reason.DATA_AT_RISK, List.of(target.name()), text.outdated()))
+                : Optional.empty();
     }
 
     private Optional<RestartAdvice> checkCutOffReader() {

@@ -148,6 +148,12 @@ final class RestartText {
                 + " This ends when it is listed again.");
     }
 
+    String outdated() {
+        return render(
+                target.name() + " lacks the writes of a later {term:leader}, and could be promoted if it starts first."
+                        + " This ends when there is a {term:leader} again.");
+    }
+
     String sharedId() {
         return target.name()
                 + " leads under a member id that another process also has, and a restart does not join them."

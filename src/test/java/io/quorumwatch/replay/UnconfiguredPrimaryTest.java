@@ -67,6 +67,20 @@ class UnconfiguredPrimaryTest {
     }
 
     @Test
+    void theFormerPrimaryStaysStoppedOnceItsUnconfiguredSuccessorIsLost() {
+        Replayed replayed = Replayed.of("recordings/patroni/unconfigured-primary-lost");
+
+        assertThat(replayed.adviceAt(25, "pg-1").reason().word())
+                .as("while its successor serves")
+                .isNotEqualTo("data-at-risk");
+        assertThat(replayed.adviceAt(75, "pg-1").reason().word()).isEqualTo("data-at-risk");
+        assertThat(replayed.incidentAt(75).causes())
+                .filteredOn(cause -> cause.proven())
+                .isNotEmpty()
+                .allSatisfy(cause -> assertThat(cause.next()).contains("Keep pg-1 stopped", "patronictl history"));
+    }
+
+    @Test
     void anAgentThatStartsLaterReliesOnTheNodeList() throws IOException {
         Path directory = Path.of("src/test/resources/recordings/patroni/unconfigured-primary");
         try (RecordedPages pages = new RecordedPages(directory)) {

@@ -8,6 +8,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.Providers;
+import io.quorumwatch.state.UnconfiguredPrimary;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Quorum;
@@ -18,6 +19,9 @@ import java.util.Objects;
 
 /** What it takes to restore the quorum or the service that stopped members have cost. */
 public final class QuorumFacts {
+
+    /** The remedy that replaces the start of a former primary which lacks the writes of a later one. */
+    public static final String OUTDATED_PRIMARY = "member-stopped.outdated";
 
     static final String MEMBERS = "needed_members";
     static final String COUNT = "needed_count";
@@ -34,6 +38,9 @@ public final class QuorumFacts {
     /** Adds the detail {@code needed}, {@code all_needed} or {@code last_primary}, which names the members to start, if the step's member is among them. */
     static Step withNeededVoters(Step step, CaseFile file, Instant now) {
         String member = step.member();
+        if (member != null && new UnconfiguredPrimary(file.state(), now).hasOutdated(member)) {
+            return new Step(OUTDATED_PRIMARY, member, step.details());
+        }
         if (member == null || CrashDiagnosis.loops(file, member, now)) {
             return step;
         }

@@ -10,6 +10,8 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.incident.diagnosis.QuorumFacts;
+import io.quorumwatch.state.UnconfiguredPrimary;
 import io.quorumwatch.state.picture.Leadership;
 import java.time.Duration;
 import java.time.Instant;
@@ -54,14 +56,14 @@ public final class SuccessorDiagnosis implements Diagnosis {
                 || replicas.stream().anyMatch(replica -> signals(replica).get("locked") != 0)) {
             // This proposes nothing, but only a primary ends the fault, and not a missed scrape of a replica.
             Fact unseen = Fact.unknown(() -> "whether a replica can be promoted");
-            return List.of(Hypothesis.likely(CAUSE, null, List.of(unseen), () -> Step.of(CAUSE, primary)));
+            return List.of(Hypothesis.likely(CAUSE, null, List.of(unseen), () -> stepFor(primary, file, now)));
         }
 
         MemberCase candidate = Collections.min(
                 replicas,
                 Comparator.comparingDouble((MemberCase replica) -> lag(replica, primary))
                         .thenComparing(MemberCase::name));
-        Step step = Step.of(CAUSE, primary)
+        Step step = stepFor(primary, file, now)
                 .with("candidate", candidate.name())
                 .with("loss", loss(candidate, primary, replicas));
         return List.of(Hypothesis.proven(
@@ -69,6 +71,11 @@ public final class SuccessorDiagnosis implements Diagnosis {
                 null,
                 obstacles,
                 () -> withFailedWatchdogs(withBetterReplicas(step, absent, candidate, primary), replicas)));
+    }
+
+    private static Step stepFor(MemberCase primary, CaseFile file, Instant now) {
+        boolean outdated = new UnconfiguredPrimary(file.state(), now).hasOutdated(primary.name());
+        return Step.of(outdated ? QuorumFacts.OUTDATED_PRIMARY : CAUSE, primary);
     }
 
     private static Step withFailedWatchdogs(Step step, List<MemberCase> replicas) {

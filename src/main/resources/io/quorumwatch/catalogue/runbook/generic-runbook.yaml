@@ -697,6 +697,12 @@ remedies:
       Copy the data of {member}, which can have writes that the others lack. Only one of the {term:members} that shared an id may run on its
       data. Replace the others with new {term:members} that have ids of their own, by the system's own procedure.
     action: {run: backup}
+  member-stopped.outdated:
+    brief: Keep {member} stopped, because it lacks the writes of a later {term:leader}. Find that {term:member}, and start it first.
+    step: >-
+      Keep {member} stopped until there is a {term:leader} again. A {term:member} that the agent could not see has led since, so {member} lacks
+      its writes, and could still be promoted. Find that {term:member}, and start it first.
+    action: {inspect: membership, of: none}
   member-stopped.removed:
     brief: Find out whether {member} was removed on purpose. If so, take it out of the agent's configuration.
     step: >-

@@ -202,6 +202,15 @@ remedies:
     step: *logs
     action: {inspect: log}
     then: {inspect: [process, disk, network]}
+  member-stopped.outdated:
+    brief: >-
+      Keep {member} stopped, because it lacks the writes of a later primary. Start the last new leader that `patronictl history` lists.
+    step: >-
+      Keep {member} stopped until there is a primary again. A node that the agent could not see was promoted after it, so {member} lacks
+      that node's writes, and Patroni could still promote it. Start the last new leader that `patronictl history` lists, and add it to the
+      agent's configuration. If it is gone for good, fail over to the running replica that is furthest ahead, which loses any writes that were
+      not replicated.
+    action: {inspect: status, of: none}
   split-brain.stopped:
     step: >-
       Make sure that PostgreSQL is down on {member}, and copy its data directory. When Patroni runs there again, it can rewind {member}, which
