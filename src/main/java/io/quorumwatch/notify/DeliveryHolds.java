@@ -41,7 +41,11 @@ record DeliveryHolds(Outbox outbox, DeliveryProtocol protocol) {
             case UNCONFIRMED -> held(delivery, DeliveryReason.UNCONFIRMED, null, firing);
             case NONE ->
                 delivery.failedMessage != null || outbox.attempts().isFailing()
-                        ? held(delivery, DeliveryReason.RETRY, null, firing)
+                        ? held(
+                                delivery,
+                                DeliveryReason.RETRY,
+                                delivery.dueNanos > nanos ? delivery.dueNanos : null,
+                                firing)
                         : Optional.empty();
         };
     }

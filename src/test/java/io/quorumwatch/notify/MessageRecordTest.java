@@ -150,6 +150,18 @@ class MessageRecordTest {
     }
 
     @Test
+    void aRejectedMessageShowsItsNextAttempt() {
+        world.slack.mode = ModelReceiver.Mode.REVOKED;
+        world.fire("kv", Trouble.OUTAGE);
+        world.advance(100);
+
+        assertThat(world.agent().activity.waiting("kv")).singleElement().satisfies(waiting -> {
+            assertThat(waiting.reason()).isEqualTo("retry");
+            assertThat(waiting.until()).isAfter(world.time.wall());
+        });
+    }
+
+    @Test
     void aFailureDoesNotHideTheLaterSuccess() {
         world.alertmanager.mode = ModelReceiver.Mode.UNAVAILABLE;
         world.fire("kv", Trouble.OUTAGE);
