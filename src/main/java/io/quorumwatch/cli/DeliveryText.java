@@ -7,12 +7,15 @@ import io.quorumwatch.internal.JsonStreams;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** An incident's messages and what waits now, from the JSON of an incident or a cluster. An older agent has fewer of these fields. */
 final class DeliveryText {
 
     private static final Map<String, String> OUTCOMES =
             Map.of(IncidentEvent.NOTIFIED, "sent  ", IncidentEvent.HELD, "held  ", IncidentEvent.FAILED, "FAILED");
+
+    private static final int MAX_INCIDENTS = 10;
 
     private DeliveryText() {}
 
@@ -72,18 +75,20 @@ final class DeliveryText {
                 .toList();
     }
 
-    /** Names the cluster's latest resolved incident, or returns nothing. The API lists the newest first. */
-    static List<String> latestIncident(JsonNode incidents, String cluster) {
-        return JsonStreams.values(incidents)
+    /** Names the cluster's latest resolved incidents, or returns nothing. The API lists the newest first. */
+    static List<String> latestIncidents(JsonNode incidents, String cluster) {
+        List<String> lines = JsonStreams.values(incidents)
                 .filter(each -> each.path("watched").asText().equals(cluster) && each.hasNonNull("resolved_at"))
-                .findFirst()
+                .limit(MAX_INCIDENTS)
                 .map(TerminalText::escape)
-                .map(latest -> List.of(
-                        "",
-                        "Its latest incident was resolved at "
-                                + latest.path("resolved_at").asText() + ". For its messages, run: quorumwatch explain "
-                                + latest.path("id").asText()))
-                .orElse(List.of());
+                .map(each -> "  " + each.path("id").asText() + "  resolved at "
+                        + each.path("resolved_at").asText())
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (!lines.isEmpty()) {
+            lines.addAll(0, List.of("", "latest incidents, newest first"));
+            lines.add("For the messages of one, run: quorumwatch explain ID");
+        }
+        return lines;
     }
 
     private static String describe(JsonNode waiting) {

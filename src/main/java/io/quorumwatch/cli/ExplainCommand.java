@@ -119,7 +119,7 @@ final class ExplainCommand implements Callable<Integer> {
         console.out().println(heading);
         AnswerText.lines(details, Colour.ofProcess()).forEach(console.styledOut()::println);
         DeliveryText.sections(details).forEach(console.out()::println);
-        DeliveryText.latestIncident(incidents, details.path("name").asText()).forEach(console.out()::println);
+        DeliveryText.latestIncidents(incidents, details.path("name").asText()).forEach(console.out()::println);
     }
 
     private static boolean open(JsonNode incident) {

@@ -64,7 +64,7 @@ class DeliveryTextTest {
         agent.says("/api/v1/clusters/lab", 200, "{\"name\": \"lab\", \"answers\": [], \"waiting\": " + WAITING + "}");
 
         assertThat(cli.run("explain", "lab", "--url", agent.url()).out())
-                .contains("lab has no open incident.", "waiting now", "quorumwatch explain lab-20260430T080000.000Z");
+                .contains("lab has no open incident.", "waiting now", "  lab-20260430T080000.000Z  resolved at ");
     }
 
     @Test
