@@ -9,8 +9,10 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -43,6 +45,9 @@ final class ModelLink {
 
     /** How many requests to each receiver have failed. */
     final Map<ModelReceiver, Integer> failures = new HashMap<>();
+
+    /** When lookups timed out although Alertmanager could be reached. */
+    final List<Instant> slowLookups = new ArrayList<>();
 
     private final Simulation world;
     private final SimulatedAgent agent;
@@ -151,6 +156,8 @@ final class ModelLink {
                 // A lookup that is given up early does not make the receiver a failing one.
                 if (timeoutMillis == TIMEOUT_MILLIS) {
                     respondedAgainAt.put(receiver, Instant.MAX);
+                } else {
+                    slowLookups.add(world.time.wall());
                 }
                 promise.fail(new DeliveryFailure("no response", Scope.UNCERTAIN, Duration.ZERO));
             }

@@ -160,10 +160,19 @@ class PagingWorldTest {
         return wakeUps
                 + switch (disturbance) {
                     // The isolated agent pages for itself, and again when it sees that the cluster is down.
-                    case ONE_ISOLATED -> 2;
+                    case ONE_ISOLATED -> 2 + (layout.independent() ? repeatsAfterSlowLookups(since) : 0);
                     case REPLACED -> world.stateLostAt.isAfter(since) ? 1 : 0;
                     default -> 0;
                 };
+    }
+
+    /** The returning agent ends its earlier alert, which can be the others' too. It repeats that until a lookup succeeds. */
+    private int repeatsAfterSlowLookups(Instant since) {
+        long slow = world.agents.stream()
+                .flatMap(agent -> agent.notifier.link.slowLookups.stream())
+                .filter(since::isBefore)
+                .count();
+        return (int) Math.min(slow, RESOLUTION_REPEATS);
     }
 
     /** In a fleet, only the agents that watch a cluster can see its fault, so one witness may have nothing to report. */
