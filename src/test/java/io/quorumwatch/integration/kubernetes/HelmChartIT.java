@@ -524,8 +524,11 @@ class HelmChartIT {
 
         assertThat(load(manifests).clusters())
                 .isEqualTo(Agents.loadConfig(Path.of("conf/quorumwatch.yaml")).clusters());
-        assertThat(KubeTools.find(manifests, "PrometheusRule").path("spec"))
-                .isEqualTo(KubeTools.parse(rules).get(0));
+        JsonNode expected = KubeTools.parse(rules).get(0);
+        expected.findParents("alert").stream()
+                .filter(rule -> rule.path("alert").asText().equals("QuorumwatchAgentAbsent"))
+                .forEach(rule -> rule.withObject("/labels").put("namespace", "restricted"));
+        assertThat(KubeTools.find(manifests, "PrometheusRule").path("spec")).isEqualTo(expected);
     }
 
     @Test
