@@ -395,6 +395,18 @@ public final class WatchPlan {
         return absent == null ? tellsAfter() : absent.first();
     }
 
+    /** Internal: how long the cluster may be down without a page; zero unless that is longer than by default. */
+    public Duration toleratedOutage() {
+        Condition notReady = Condition.CLUSTER_NOT_READY;
+        Timing timing = timing(notReady);
+        Duration period = timing == null ? null : timing.pageAfter();
+        // The default period is extended to the next scrape, which is no request to tolerate an outage.
+        boolean extended = !cluster.thresholds().containsKey(notReady.key())
+                && cadence.interval().plus(Cadence.JITTER).equals(period);
+        Duration byDefault = Objects.requireNonNull(notReady.page()).fixed();
+        return period != null && !extended && period.compareTo(byDefault) > 0 ? period : Duration.ZERO;
+    }
+
     /** Whether a long interval has extended the condition's pending period to just after the next scrape. */
     public boolean awaitsNextScrape(Condition condition) {
         Timing timing = timing(condition);

@@ -2,7 +2,6 @@ package io.quorumwatch.health;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.catalogue.Availability;
-import io.quorumwatch.catalogue.Cadence;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Limit;
@@ -30,16 +29,6 @@ public final class LongerWaits {
     private static final Duration PROMPT = Duration.ofSeconds(10);
 
     private LongerWaits() {}
-
-    /** How long the cluster may be down without a page; zero unless that is longer than by default. */
-    public static Duration forOutage(WatchPlan plan) {
-        Timing timing = plan.timing(Condition.CLUSTER_NOT_READY);
-        Duration period = timing == null ? null : timing.pageAfter();
-        // The default period is extended to the next scrape, which is no request to tolerate an outage.
-        boolean extended = !plan.cluster().thresholds().containsKey(Condition.CLUSTER_NOT_READY.key())
-                && plan.cadence().interval().plus(Cadence.JITTER).equals(period);
-        return period != null && !extended && period.compareTo(DEFAULT_OUTAGE_PERIOD) > 0 ? period : Duration.ZERO;
-    }
 
     /** How long a member may be absent without a warning; zero by default. */
     public static Duration forAbsence(WatchPlan plan) {
@@ -73,7 +62,7 @@ public final class LongerWaits {
     public static boolean pageMayWait(WatchPlan plan, String key) {
         ConditionSpec condition = plan.condition(key);
         return condition != null
-                && !forOutage(plan).isZero()
+                && !plan.toleratedOutage().isZero()
                 && condition.audience() == Audience.ON_CALL
                 && !condition.equals(Condition.CERTIFICATE_EXPIRING)
                 && !risksData(plan, key)

@@ -36,7 +36,7 @@ final class Interruption {
 
     /** A pending period that was raised above the default also applies to proven outages. */
     static Duration provenPending(WatchPlan plan, Duration pageAfter) {
-        return pageAfter.equals(LongerWaits.forOutage(plan)) && !pageAfter.isZero()
+        return pageAfter.equals(plan.toleratedOutage()) && !pageAfter.isZero()
                 ? pageAfter
                 : LongerWaits.PROVEN_OUTAGE_PERIOD;
     }

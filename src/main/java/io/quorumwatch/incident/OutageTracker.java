@@ -95,7 +95,7 @@ final class OutageTracker {
         ClusterState state = evaluation.file().state();
         WatchPlan plan = state.plan();
         Instant now = evaluation.now();
-        if (LongerWaits.forOutage(plan).isZero() && !wait.isDue()) {
+        if (plan.toleratedOutage().isZero() && !wait.isDue()) {
             return verdicts.stream().map(WaitResult::of).toList();
         }
         wait.observe(state, OutageSigns.of(state, evaluation.readiness(), verdicts, now), isWarmedUp(plan, now), now);
@@ -114,7 +114,7 @@ final class OutageTracker {
     /** The condition's timing, with the default page period once a longer one is used up. Null if the condition is off. */
     private @Nullable Timing timing(WatchPlan plan, List<Verdict> others) {
         Timing timing = plan.timing(CONDITION);
-        return timing == null || LongerWaits.forOutage(plan).isZero() || wait.lasts(plan, others)
+        return timing == null || plan.toleratedOutage().isZero() || wait.lasts(plan, others)
                 ? timing
                 : new Timing(
                         timing.warningAfter(),

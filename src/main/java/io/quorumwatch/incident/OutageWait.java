@@ -62,7 +62,7 @@ final class OutageWait {
         Instant servedUntil = Objects.requireNonNullElse(timeline.servedUntil(), now);
         if (!counting
                 && since != null
-                && !servedUntil.isBefore(interruptedUntil.plus(LongerWaits.forOutage(state.plan())))) {
+                && !servedUntil.isBefore(interruptedUntil.plus(state.plan().toleratedOutage()))) {
             since = null;
             used = Duration.ZERO;
         }
@@ -97,7 +97,7 @@ final class OutageWait {
     /** Whether downtime is still tolerated. A cluster that may serve wrong data gets none. */
     boolean lasts(WatchPlan plan, List<Verdict> firing) {
         HealthPolicy policy = HealthPolicy.of(plan);
-        return used.compareTo(LongerWaits.forOutage(plan)) < 0
+        return used.compareTo(plan.toleratedOutage()) < 0
                 && firing.stream()
                         .noneMatch(each -> policy.addsOutage(each) && LongerWaits.risksData(plan, each.condition()));
     }
@@ -131,7 +131,7 @@ final class OutageWait {
     }
 
     private Instant until(Verdict page, WatchPlan plan, Instant now) {
-        Instant end = counting ? now.plus(LongerWaits.forOutage(plan).minus(used)) : symptomEndsBy(page, plan);
+        Instant end = counting ? now.plus(plan.toleratedOutage().minus(used)) : symptomEndsBy(page, plan);
         return Instants.later(now, end);
     }
 

@@ -3,7 +3,6 @@ package io.quorumwatch.watcher.member;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.Claim;
@@ -75,7 +74,7 @@ final class CrashImpact {
     /** With a longer wait for outages, a stop counts only once its outage would show, or its page would bypass that wait. */
     private boolean hasStoppedAgain(Instant restart, WatchPlan plan, Instant now) {
         return stoppedAt.isAfter(restart)
-                && (LongerWaits.forOutage(plan).isZero()
+                && (plan.toleratedOutage().isZero()
                         || !now.isBefore(
                                 stoppedAt.plus(plan.electionAllowance()).plus(Timing.SOON)));
     }
