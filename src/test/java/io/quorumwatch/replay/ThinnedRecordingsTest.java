@@ -70,6 +70,9 @@ class ThinnedRecordingsTest {
             entry("patroni/clean-reboot", pagesAt(23, "the orderly stop of the primary falls between scrapes")),
             entry("patroni/stalled-disk-follower", pagesAt(57, "failing writes page where the default returns 503")),
             entry("zipnet/leader-flaps-modelled", pagesAt(104, "two scrapes in a row fall into elections")),
+            entry(
+                    "patroni/unconfigured-primary-lost",
+                    new Limit("the outage shows late, and ends before the next round", List.of(), false)),
             entry("consul/cut-off-reader", new Limit(CUT_OFF, List.of(), false)),
             entry("consul/gossip-blocked", onlyWarns(CUT_OFF)),
             entry("consul/isolate-follower", onlyWarns(CUT_OFF)),
