@@ -37,6 +37,10 @@ public final class WatchPlan {
     /** How long members may take to join unless a configuration says otherwise: the hold of {@code member-booting}. */
     public static final Duration BOOTS_WITHIN = Duration.ofMinutes(2);
 
+    /** Internal: the default page period of {@code cluster-not-ready}. */
+    public static final Duration DEFAULT_OUTAGE_PERIOD =
+            Objects.requireNonNull(Condition.CLUSTER_NOT_READY.page()).fixed();
+
     private static final String EXPECTED_CLIENTS = "expected-clients";
 
     /** The universe of clusters that do not say another: the library's own (facts/mosaik.md 1). */
@@ -403,8 +407,7 @@ public final class WatchPlan {
         // The default period is extended to the next scrape, which is no request to tolerate an outage.
         boolean extended = !cluster.thresholds().containsKey(notReady.key())
                 && cadence.interval().plus(Cadence.JITTER).equals(period);
-        Duration byDefault = Objects.requireNonNull(notReady.page()).fixed();
-        return period != null && !extended && period.compareTo(byDefault) > 0 ? period : Duration.ZERO;
+        return period != null && !extended && period.compareTo(DEFAULT_OUTAGE_PERIOD) > 0 ? period : Duration.ZERO;
     }
 
     /** Whether a long interval has extended the condition's pending period to just after the next scrape. */

@@ -13,14 +13,9 @@ import io.quorumwatch.config.ThresholdOverride;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 
 /** Internal: which other conditions wait when a cluster has a longer period for {@code cluster-not-ready} or {@code member-down}. */
 public final class LongerWaits {
-
-    /** The default page period of {@code cluster-not-ready}. */
-    public static final Duration DEFAULT_OUTAGE_PERIOD =
-            Objects.requireNonNull(Condition.CLUSTER_NOT_READY.page()).fixed();
 
     /** The page period of a proven outage, unless there is a longer one. The election allowance has already passed when it begins. */
     public static final Duration PROVEN_OUTAGE_PERIOD = Duration.ofSeconds(10);

@@ -10,7 +10,6 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.ServiceTimeline;
@@ -117,10 +116,7 @@ final class OutageTracker {
         return timing == null || plan.toleratedOutage().isZero() || wait.lasts(plan, others)
                 ? timing
                 : new Timing(
-                        timing.warningAfter(),
-                        LongerWaits.DEFAULT_OUTAGE_PERIOD,
-                        timing.loudest(),
-                        timing.clearAfter());
+                        timing.warningAfter(), WatchPlan.DEFAULT_OUTAGE_PERIOD, timing.loudest(), timing.clearAfter());
     }
 
     /**
