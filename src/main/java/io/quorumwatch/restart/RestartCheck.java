@@ -380,12 +380,13 @@ final class RestartCheck {
                 RefusalEnd.of(Reason.NOT_SERVING, state.plan()));
     }
 
+    /** A voter with a cluster of its own never catches up, so its condition is the better reason. */
     private Optional<RestartAdvice> checkCluster() {
-        return refuse(
-                        Reason.NOT_CAUGHT_UP,
-                        voters(voter -> quorum.role(voter) == MemberState.BOOTING
-                                || quorum.role(voter) == MemberState.CATCHING_UP))
-                .or(() -> checkRejoin(verdict -> false));
+        Predicate<ObservedMember> behind =
+                voter -> quorum.role(voter) == MemberState.BOOTING || quorum.role(voter) == MemberState.CATCHING_UP;
+        return refuse(Reason.NOT_CAUGHT_UP, voters(behind.and(voter -> !voter.isAlone())))
+                .or(() -> checkRejoin(verdict -> false))
+                .or(() -> refuse(Reason.NOT_CAUGHT_UP, voters(behind)));
     }
 
     /** Checks what can keep the restarted member out, or get worse while it is away. */

@@ -227,6 +227,11 @@ public final class ObservedMember {
                 .toList();
     }
 
+    /** Whether it reports that it is the only voter of its cluster. */
+    public boolean isAlone() {
+        return signals().isTrue("alone");
+    }
+
     /** Whether the latest request that needs a leader with a quorum succeeded. */
     public boolean passesConsensusCheck() {
         return outageChecks().isEmpty()

@@ -10,8 +10,6 @@ import java.util.List;
 public final class Split {
 
     /** The signal of a member that leads a cluster of its own, and no longer counts as a leader of this one. */
-    private static final String ALONE = "alone";
-
     private Split() {}
 
     /** Whether the condition shows a split whose sides can serve. None can where service needs every member. */
@@ -25,8 +23,7 @@ public final class Split {
     public static boolean eachSideCommits(ClusterState cluster, Instant now) {
         List<ObservedMember> leaders = cluster.members().stream()
                 .filter(member -> member.reachable(now))
-                .filter(member -> member.signals().isTrue(Signal.LEADS)
-                        || member.signals().isTrue(ALONE))
+                .filter(member -> member.signals().isTrue(Signal.LEADS) || member.isAlone())
                 .toList();
         return !cluster.plan().serviceNeeds().everyMember()
                 && leaders.size() > 1
@@ -35,8 +32,6 @@ public final class Split {
 
     private static boolean commits(ClusterState cluster, ObservedMember leader) {
         ServingHistory history = cluster.servingHistory(leader.name());
-        return leader.signals().isTrue(ALONE)
-                ? !history.rejectsWrites()
-                : history.commits() || leader.passesConsensusCheck();
+        return leader.isAlone() ? !history.rejectsWrites() : history.commits() || leader.passesConsensusCheck();
     }
 }

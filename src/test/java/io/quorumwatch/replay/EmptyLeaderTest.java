@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Modelled metrics of etcd, in which m0 comes back as the only member of its cluster. All members were at revision 100. */
 class EmptyLeaderTest {
@@ -47,6 +48,17 @@ class EmptyLeaderTest {
 
         run(() -> responds(0, 500, 1, true), () -> fails(1, ScrapeFailure.REFUSED));
         assertThat(watch.firing()).doesNotContain("empty-leader");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"m0", "m1"})
+    void noRefusalAsksToWaitUntilItHasCaughtUp(String member) {
+        run(() -> responds(0, 1, 1, true), () -> responds(1, 100, 2, true));
+
+        RestartAdvice advice = RestartAdvice.of(watch.snapshot(), member, now, Instant.MIN, DcsHealth.UNKNOWN, null);
+
+        assertThat(advice.reason()).isEqualTo(RestartAdvice.Reason.CONDITION_TRUE);
+        assertThat(advice.blocking()).contains("empty-leader");
     }
 
     @Test
