@@ -39,6 +39,9 @@ final class ConditionState {
     private Instant coveredAt = Instant.MIN;
     private Instant inactiveSince = Instant.MIN;
 
+    /** For a crash loop, when an outage's alert last reported it; null if its member has failed since. */
+    private @Nullable Instant reportedByOutageAt;
+
     private Severity severity;
 
     /** The highest severity since the verdict last began to fire. */
@@ -74,6 +77,9 @@ final class ConditionState {
         state.active = condition.firing();
         state.firing = condition.firing();
         state.recovering = condition.recovering();
+        if (condition.recovering()) {
+            state.accompanyOutage(now);
+        }
         state.planned = condition.heldBackBy() == HeldBackBy.PLANNED_WORK;
         return state;
     }
@@ -107,10 +113,35 @@ final class ConditionState {
      */
     void trackRecovery(Verdict verdict, Duration confirmation, boolean disproven, Instant now) {
         boolean wasRecovering = isRecovering();
-        returnedAt = Instants.since(returnedAt, wasRecovering && verdict.firing() && !verdict.recovering(), now);
+        boolean observed = verdict.firing() && !verdict.recovering() && !disproven;
+        returnedAt = Instants.since(returnedAt, wasRecovering && observed, now);
         recovering = verdict.recovering()
                 || disproven
                 || (wasRecovering && (returnedAt == null || now.isBefore(returnedAt.plus(confirmation))));
+    }
+
+    /**
+     * Records that an outage's alert reports this page, if it is a crash loop. That fires for minutes after its repair, and must not wake the
+     * person again when the outage ends.
+     */
+    void accompanyOutage(Instant now) {
+        reportedByOutageAt = severity.pages() && Condition.CRASH_LOOP.isOf(lastFiring) ? now : null;
+    }
+
+    /** Returns whether its member has neither stopped nor started since an outage's alert reported it. Once it has, that is final. */
+    boolean trackQuietSinceOutage(Verdict verdict, ClusterState state, Instant now) {
+        Instant reportedAt = reportedByOutageAt;
+        String member = verdict.subject();
+        boolean quiet = reportedAt != null
+                && member != null
+                && state.serving(member, now).reason() != Serving.Reason.DOWN
+                && verdict.timesUntil(now).stream().noneMatch(reportedAt::isBefore);
+        reportedByOutageAt = quiet ? reportedAt : null;
+        return quiet;
+    }
+
+    boolean isCoveredByOutage() {
+        return reportedByOutageAt != null;
     }
 
     boolean isRecovering() {

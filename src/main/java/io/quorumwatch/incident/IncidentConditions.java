@@ -101,6 +101,7 @@ final class IncidentConditions {
         history.expire(flapPeriod, now);
         // One member shows a relapse before the others are scraped. Its symptom must not page ahead of the outage.
         Duration confirmation = outage != null && !outage.firing() ? file.plan().tellsAfter() : Duration.ZERO;
+        boolean outagePages = firingOutage != null && firingOutage.severity().pages();
         Set<Topic> active = new HashSet<>();
         for (Verdict reported : firing) {
             Verdict verdict = awaitsService(reported, now) ? reported.withSeverity(Severity.WARNING) : reported;
@@ -108,13 +109,17 @@ final class IncidentConditions {
 
             ConditionState state =
                     states.computeIfAbsent(verdict.topic(), topic -> new ConditionState(verdict, returned, now));
-            state.trackRecovery(verdict, confirmation, ready && isDisprovenByService(verdict), now);
+            boolean disproven = (ready && isDisprovenByService(verdict))
+                    || (!outagePages && state.trackQuietSinceOutage(verdict, file.state(), now));
+            state.trackRecovery(verdict, confirmation, disproven, now);
             state.fire(verdict, returned, flapPeriod, now);
+            if (outagePages) {
+                state.accompanyOutage(now);
+            }
             active.add(verdict.topic());
             highest = Collections.max(List.of(highest, verdict.severity()));
         }
 
-        boolean outagePages = firingOutage != null && firingOutage.severity().pages();
         PlannedWork windows = PlannedWork.at(file, now);
         for (ConditionState state : states.values()) {
             if (state.firing() && !active.contains(state.topic())) {
@@ -224,6 +229,7 @@ final class IncidentConditions {
                 || (outage != null
                         && known != null
                         && known.isRecovering()
+                        && !known.isCoveredByOutage()
                         && (verdict.severity().pages() || known.severity().pages()));
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Random;
 import java.util.SplittableRandom;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -188,10 +189,17 @@ final class OutageSimulation {
 
     /** How often PagerDuty and Alertmanager have each woken the person for an outage since then. */
     List<Long> wakeUps(Instant since) {
+        return count(page -> page.outage() && page.at().isAfter(since));
+    }
+
+    /** The same for pages of any kind. */
+    List<Long> allWakeUps(Instant since) {
+        return count(page -> page.at().isAfter(since));
+    }
+
+    private List<Long> count(Predicate<OnCallPerson.Page> filter) {
         return Stream.of(person.byPagerDuty, person.byAlertmanager)
-                .map(pages -> pages.stream()
-                        .filter(page -> page.outage() && page.at().isAfter(since))
-                        .count())
+                .map(pages -> pages.stream().filter(filter).count())
                 .toList();
     }
 

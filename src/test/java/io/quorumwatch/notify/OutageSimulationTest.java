@@ -141,6 +141,43 @@ class OutageSimulationTest {
         assertThat(simulation.wakeUps(Instant.MIN)).containsOnly(1L);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aCrashLoopWakesNobodyAfterTheRepairOfItsOutages(int agents) {
+        Instant repaired = crashLoopWithOutages(agents);
+        up(300);
+
+        assertThat(simulation.allWakeUps(repaired)).containsOnly(0L);
+        assertThat(simulation.openAtPagerDuty()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aCrashLoopThatOutlastsItsOutagesPagesAtItsNextStop(int agents) {
+        crashLoopWithOutages(agents);
+        up(FLAP_SECONDS + 10);
+        Instant election = simulation.phase("an election", simulation.etcd::depose, 10);
+        assertThat(simulation.allWakeUps(election)).containsOnly(0L);
+        assertThat(simulation.openAtPagerDuty()).isEmpty();
+
+        Instant stopped = simulation.phase("m2 stops", () -> simulation.etcd.stop(2), 2);
+        up(pagesWithin());
+
+        assertThat(simulation.allWakeUps(stopped)).containsOnly(1L);
+    }
+
+    /** While m1 is down, each stop of m2 costs the quorum. Returns when both start for good. */
+    private Instant crashLoopWithOutages(int agents) {
+        simulation = new OutageSimulation(new Random(1), agents, 1, Disturbance.NONE);
+        simulation.phase("m1 stops", () -> simulation.etcd.stop(1), 10);
+        for (int crash = 0; crash < 5; crash++) {
+            simulation.phase("m2 stops", () -> simulation.etcd.stop(2), 50);
+            simulation.phase("m2 starts", () -> simulation.etcd.start(2), 4);
+        }
+        assertThat(simulation.wakeUps(Instant.MIN)).doesNotContain(0L);
+        return simulation.phase("repaired", simulation.etcd::repair, 1);
+    }
+
     @Test
     void outagesThatEndWithinTheirWindowSendNothingAfterIt() {
         simulation = new OutageSimulation(new Random(1), 1, 1, Disturbance.NONE);

@@ -32,6 +32,11 @@ public final class EtcdModel {
         stopped.add(member);
     }
 
+    public void start(int member) {
+        stopped.remove(member);
+        startedAt[member] = second;
+    }
+
     /** Makes the scrapes of stopped members time out until the repair, as when their hosts are gone. */
     public void losePower() {
         powerLost = true;

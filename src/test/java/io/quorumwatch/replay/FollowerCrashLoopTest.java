@@ -2,8 +2,10 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.replay.SignalCluster.Member;
@@ -128,6 +130,40 @@ class FollowerCrashLoopTest {
         crash(0, 4);
 
         assertThat(loop(0)).isEqualTo(Severity.PAGE);
+    }
+
+    @Test
+    void aLoopThatItsOutageHasReportedIsRecoveringAndStillLeadsTheMessage() {
+        watch("profile: etcd", 1);
+        for (int crash = 0; crash < 6; crash++) {
+            cluster.member(0).stop();
+            cluster.run(4);
+            cluster.member(0).start();
+            cluster.run(8);
+        }
+        cluster.run(40);
+        assertThat(cluster.incident().outage().open()).isFalse();
+        assertThat(publishedLoop().recovering()).isTrue();
+        assertThat(Situation.leading(
+                                cluster.incident().situations(),
+                                cluster.incident().conditions())
+                        .cause())
+                .isEqualTo("crash-loop");
+
+        cluster.watch.agentRestarts();
+        cluster.run(20);
+        assertThat(publishedLoop().recovering()).isTrue();
+
+        cluster.member(0).stop();
+        cluster.run(10);
+        assertThat(publishedLoop().recovering()).isFalse();
+    }
+
+    private IncidentCondition publishedLoop() {
+        return cluster.incident().conditions().stream()
+                .filter(each -> each.condition().equals("crash-loop") && each.firing())
+                .findFirst()
+                .orElseThrow();
     }
 
     @ParameterizedTest

@@ -97,11 +97,18 @@ public record Scene(
     /** Whether the finding restates a condition that is no longer true, and only waits out its recovery period. */
     private boolean isRecovering(Candidate finding) {
         return finding.restatesCondition()
+                && !isCountedLoop(finding)
                 && published.stream()
                         .anyMatch(each -> finding.is(each.condition())
                                 && Objects.equals(each.subject(), finding.id().subject())
                                 && each.recovering()
                                 && !each.flapping());
+    }
+
+    /** After an outage, the incident lists such a loop as recovering so that it wakes nobody again. The messages must still name it. */
+    private boolean isCountedLoop(Candidate finding) {
+        Verdict loop = file.verdicts().of(Condition.CRASH_LOOP, finding.id().subject());
+        return finding.is(Condition.CRASH_LOOP.key()) && loop != null && loop.firing() && !loop.recovering();
     }
 
     /** In an outage, only the rows that are urgent themselves come before the step that restores service. */
