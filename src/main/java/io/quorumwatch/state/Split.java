@@ -9,7 +9,6 @@ import java.util.List;
 /** A cluster with several sides that accept writes. That puts its data at risk, but is no downtime. */
 public final class Split {
 
-    /** The signal of a member that leads a cluster of its own, and no longer counts as a leader of this one. */
     private Split() {}
 
     /** Whether the condition shows a split whose sides can serve. None can where service needs every member. */
@@ -19,7 +18,7 @@ public final class Split {
                         || condition.equals(Condition.HISTORY_DIVERGING.key()));
     }
 
-    /** Whether several members lead, and nothing shows that one of them fails its clients. */
+    /** Whether several members lead this cluster or one of their own, and nothing shows that one of them fails its clients. */
     public static boolean eachSideCommits(ClusterState cluster, Instant now) {
         List<ObservedMember> leaders = cluster.members().stream()
                 .filter(member -> member.reachable(now))
