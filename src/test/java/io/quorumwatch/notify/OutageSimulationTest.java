@@ -144,7 +144,8 @@ class OutageSimulationTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void aCrashLoopWakesNobodyAfterTheRepairOfItsOutages(int agents) {
-        Instant repaired = crashLoopWithOutages(agents);
+        crashLoopWithOutages(agents);
+        Instant repaired = simulation.phase("repaired", simulation.etcd::repair, 1);
         up(300);
 
         assertThat(simulation.allWakeUps(repaired)).containsOnly(0L);
@@ -155,6 +156,7 @@ class OutageSimulationTest {
     @ValueSource(ints = {1, 3})
     void aCrashLoopThatOutlastsItsOutagesPagesAtItsNextStop(int agents) {
         crashLoopWithOutages(agents);
+        simulation.phase("repaired", simulation.etcd::repair, 1);
         up(FLAP_SECONDS + 10);
         Instant election = simulation.phase("an election", simulation.etcd::depose, 10);
         assertThat(simulation.allWakeUps(election)).containsOnly(0L);
@@ -166,8 +168,8 @@ class OutageSimulationTest {
         assertThat(simulation.allWakeUps(stopped)).containsOnly(1L);
     }
 
-    /** While m1 is down, each stop of m2 costs the quorum. Returns when both start for good. */
-    private Instant crashLoopWithOutages(int agents) {
+    /** While m1 is down, each stop of m2 costs the quorum. */
+    private void crashLoopWithOutages(int agents) {
         simulation = new OutageSimulation(new Random(1), agents, 1, Disturbance.NONE);
         simulation.phase("m1 stops", () -> simulation.etcd.stop(1), 10);
         for (int crash = 0; crash < 5; crash++) {
@@ -175,7 +177,6 @@ class OutageSimulationTest {
             simulation.phase("m2 starts", () -> simulation.etcd.start(2), 4);
         }
         assertThat(simulation.wakeUps(Instant.MIN)).doesNotContain(0L);
-        return simulation.phase("repaired", simulation.etcd::repair, 1);
     }
 
     @Test
