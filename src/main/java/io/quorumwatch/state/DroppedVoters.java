@@ -21,9 +21,6 @@ public final class DroppedVoters {
 
     static final DroppedVoters NONE = new DroppedVoters(List.of(), Map.of(), Set.of(), false);
 
-    /** On a leader, the signal that it has started a cluster without the data that another member has. */
-    private static final String ALONE = "alone";
-
     private final List<Peer> list;
 
     /** How each member was last listed, by its configured name. */
@@ -51,8 +48,9 @@ public final class DroppedVoters {
         return ofEmptyLeader || has(list, entries.get(member));
     }
 
+    /** Whether it has started a cluster without the data that another member has. */
     static boolean isEmptyLeader(ObservedMember member) {
-        return member.signals().isTrue(Signal.LEADS) && member.signals().isTrue(ALONE);
+        return member.signals().isTrue(Signal.LEADS) && member.isAlone();
     }
 
     /** Only a leader changes the list, because any other member may report an outdated one. */

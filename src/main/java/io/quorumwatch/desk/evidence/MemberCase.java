@@ -98,7 +98,7 @@ public final class MemberCase {
 
     /** Whether no step may simply start it. A member that last ran as a cluster of its own would do so again. */
     public boolean isFenced() {
-        return fenced || observed().signals().isTrue("alone");
+        return fenced || observed().isAlone();
     }
 
     private void trackAddress(MemberReading reading) {
