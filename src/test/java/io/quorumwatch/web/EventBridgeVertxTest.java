@@ -68,8 +68,10 @@ class EventBridgeVertxTest {
         assertThat(site.json("/eventbus/info").getBoolean("websocket")).isTrue();
         BlockingQueue<String> texts = new LinkedBlockingQueue<>();
         // The first frame may come with the handshake: whoever begins to listen later misses it.
-        WebSocket socket = await(connect("/eventbus/000/session1/websocket")
-                .onSuccess(connected -> connected.textMessageHandler(texts::add)));
+        WebSocket socket = await(OnLoop.ask(
+                site.vertx,
+                () -> connect("/eventbus/000/session1/websocket")
+                        .onSuccess(connected -> connected.textMessageHandler(texts::add))));
         assertThat(texts.poll(Waiting.SECONDS, TimeUnit.SECONDS)).isEqualTo("o");
         await(socket.writeTextMessage(
                 "[\"{\\\"type\\\":\\\"publish\\\",\\\"address\\\":\\\"quorumwatch.health\\\"}\"]"));
