@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.testing.fleet.AgentFleet;
 import io.quorumwatch.testing.fleet.MonitoredEtcd;
 import io.quorumwatch.testing.process.Eventually;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -47,6 +49,7 @@ class FleetPartitionIT {
 
     @Test
     void bothSidesOfASplitPageAndThenShareOneIncident() {
+        Instant started = Instant.now();
         AgentFleet fleet = kv.fleet();
         String isolated = kv.notifier();
         String survivor = AgentFleet.others(isolated).get(0);
@@ -64,6 +67,7 @@ class FleetPartitionIT {
                                         AgentFleet.status(view).path("problems").toString())
                                 .contains("watching alone"));
 
+        awaitNewMinute(started);
         kv.loseQuorum();
         kv.awaitPaging();
         Eventually.passes(
@@ -87,5 +91,18 @@ class FleetPartitionIT {
         assertThat(kv.webhooks())
                 .extracting(body -> body.getString("dedup_key"))
                 .containsOnly("quorumwatch/kv");
+    }
+
+    /**
+     * The sides of a split agree on an outage's identity if both see it begin in one minute, and neither started in that minute. This waits for
+     * the first half of such a minute.
+     */
+    private static void awaitNewMinute(Instant agentsStarted) {
+        Eventually.passes("a new minute has begun", AgentFleet.TIMEOUT, () -> {
+            Instant now = Instant.now();
+            Instant minute = now.truncatedTo(ChronoUnit.MINUTES);
+            assertThat(minute).isAfter(agentsStarted.plusSeconds(1));
+            assertThat(now).isBefore(minute.plusSeconds(30));
+        });
     }
 }
