@@ -42,7 +42,8 @@ final class Released {
             "39af69a8",
             "343d1c9e",
             "13a7a97d",
-            "2df84bb3");
+            "2df84bb3",
+            "a258d5fa");
 
     private Released() {}
 

@@ -122,7 +122,12 @@ class ReleasedActivityTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"343d1c9e, 2027-01-02T07:19:00Z", "13a7a97d, 2027-01-03T08:58:00Z", "2df84bb3, 2027-01-04T03:59:00Z"})
+    @CsvSource({
+        "343d1c9e, 2027-01-02T07:19:00Z",
+        "13a7a97d, 2027-01-03T08:58:00Z",
+        "2df84bb3, 2027-01-04T03:59:00Z",
+        "a258d5fa, 2027-01-04T19:02:00Z"
+    })
     void restoresTheOutageAndTheStopsThatLedToIt(String release, Instant now) throws IOException {
         copy(release, "history/status.json");
         ClusterRecords records = new ClusterRecords();

@@ -70,7 +70,8 @@ class ReleasedNamesTest {
                 "/released/5764e7b9/keys.txt",
                 "/released/39af69a8/keys.txt",
                 "/released/343d1c9e/keys.txt",
-                "/released/13a7a97d/keys.txt"
+                "/released/13a7a97d/keys.txt",
+                "/released/a258d5fa/keys.txt"
             },
             delimiter = '|')
     void keepsConfigurationAndProfileKeys(String file, String template, String keys) {

@@ -59,7 +59,8 @@ class StoredDataVertxTest {
         "39af69a8/journal, 2027-01-01T12:01:30Z, kv-20270101T120042.606Z",
         "343d1c9e/journal, 2027-01-02T07:19:00Z, kv-20270102T071644.745Z",
         "13a7a97d/journal, 2027-01-03T08:58:00Z, kv-20270103T085603.689Z",
-        "2df84bb3/journal, 2027-01-04T03:59:00Z, kv-20270104T035748.028Z"
+        "2df84bb3/journal, 2027-01-04T03:59:00Z, kv-20270104T035748.028Z",
+        "a258d5fa/journal, 2027-01-04T19:02:00Z, kv-20270104T190022.016Z"
     })
     void restoresAndExtendsTheJournal(String fixture, Instant now, String incidents, Vertx vertx) throws Exception {
         Files.copy(Released.file(fixture + "/journal-00000001.jsonl"), directory.resolve("journal-00000001.jsonl"));

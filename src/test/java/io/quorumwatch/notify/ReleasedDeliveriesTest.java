@@ -21,7 +21,8 @@ class ReleasedDeliveriesTest {
         "39af69a8, outage",
         "343d1c9e, outage",
         "13a7a97d, outage/1798966560",
-        "2df84bb3, outage/1799035070"
+        "2df84bb3, outage/1799035070",
+        "a258d5fa, outage/1799089230"
     })
     void anOpenOutageKeepsItsDeduplicationKey(String release, String suffix, @TempDir Path journal) throws IOException {
         Files.copy(
