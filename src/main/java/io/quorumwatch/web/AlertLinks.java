@@ -9,6 +9,7 @@ import io.quorumwatch.generate.RunbookHtml;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.net.URI;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -40,10 +41,14 @@ public final class AlertLinks implements RouteSet {
         return externalUrl.resolve(config.http(), port);
     }
 
+    /** The present value of {@code http.external-url}. */
+    public @Nullable URI configuredUrl() {
+        return config.http().externalUrl();
+    }
+
     @Override
     public void mount(Router router) {
         RouteSet.read(router, "/runbook/:cluster", this::serveRunbook);
-        Refusals.explainKeptPrefix(router, () -> config.http().externalUrl());
     }
 
     private void serveRunbook(RoutingContext request) {

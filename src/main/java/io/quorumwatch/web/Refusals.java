@@ -41,9 +41,12 @@ final class Refusals {
 
     private Refusals() {}
 
-    static void mount(Router router) {
+    /** Only for the agent's own server. In a router that a host mounts, these handlers would also take the host's requests. */
+    static void mount(Router router, Supplier<@Nullable URI> externalUrl) {
         router.errorHandler(400, request -> BAD_PATH.to(request.request()));
-        router.errorHandler(404, request -> NOT_FOUND.to(request.request()));
+        router.errorHandler(
+                404,
+                request -> notFound(request.request().path(), externalUrl.get()).to(request.request()));
         router.errorHandler(
                 405,
                 request -> Answer.methodNotAllowed(AllowedMethods.of(router, request.normalizedPath()))
@@ -51,14 +54,10 @@ final class Refusals {
         router.errorHandler(500, Refusals::internalError);
     }
 
-    /** Replaces the 404 with one that recognizes a proxy which kept the path prefix of the external URL. */
-    static void explainKeptPrefix(Router router, Supplier<@Nullable URI> externalUrl) {
-        router.errorHandler(404, request -> {
-            URI url = externalUrl.get();
-            String prefix = url == null ? "" : url.getRawPath();
-            boolean kept = !prefix.isEmpty() && (request.request().path() + "/").startsWith(prefix + "/");
-            (kept ? PREFIX_KEPT : NOT_FOUND).to(request.request());
-        });
+    /** Recognizes a proxy that kept the path prefix of the external URL. */
+    private static Answer notFound(String path, @Nullable URI externalUrl) {
+        String prefix = externalUrl == null ? "" : externalUrl.getRawPath();
+        return !prefix.isEmpty() && (path + "/").startsWith(prefix + "/") ? PREFIX_KEPT : NOT_FOUND;
     }
 
     /** A router with an error handler no longer logs what its routes throw. */

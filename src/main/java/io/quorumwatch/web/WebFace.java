@@ -14,10 +14,12 @@ import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ public final class WebFace extends VerticleBase {
 
     private final WebSettings settings;
     private final WebSources sources;
+    private final Supplier<@Nullable URI> externalUrl;
     private final AgentClock clock;
     private final ProbeRoutes probes;
     private final OpenSockets sockets;
@@ -49,7 +52,13 @@ public final class WebFace extends VerticleBase {
     private @Nullable ReportPulse reports;
     private volatile boolean listening;
 
+    /** Creates a server without an external URL. */
     public WebFace(WebSettings settings, WebSources sources, AgentClock clock) {
+        this(settings, sources, () -> null, clock);
+    }
+
+    public WebFace(WebSettings settings, WebSources sources, Supplier<@Nullable URI> externalUrl, AgentClock clock) {
+        this.externalUrl = externalUrl;
         this.settings = settings;
         this.sources = sources;
         this.clock = clock;
@@ -163,7 +172,7 @@ public final class WebFace extends VerticleBase {
 
     private Router router(HealthPages pages) {
         Router router = Router.router(vertx);
-        Refusals.mount(router);
+        Refusals.mount(router, externalUrl);
         Login.mount(router, Objects.requireNonNull(auth));
         new StartupGuard(sources.health(), pages).mount(router);
         EventBridge bridge = new EventBridge(vertx, settings.limits(), sockets, sources, clock);

@@ -101,7 +101,10 @@ final class HttpAssembly {
         healthPort = probes == null ? null : new HealthPort(probes, served, clock);
         hosted = new HostedApi(served, clock);
         face = new WebFace(
-                new WebSettings(config.http().host(), config.http().port(), web, WebLimits.DEFAULT), served, clock);
+                new WebSettings(config.http().host(), config.http().port(), web, WebLimits.DEFAULT),
+                served,
+                links::configuredUrl,
+                clock);
 
         outputs.notifier().useBaseUrl(() -> links.baseUrl(face::actualPort));
     }
