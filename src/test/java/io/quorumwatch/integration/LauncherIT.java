@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -184,6 +186,42 @@ class LauncherIT {
         assertThat(launch("explain", Map.of())).contains("SharedArchiveFile");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {3, 9, 200})
+    void theBackgroundBuildDoesNotKeepTheCallersLock(int descriptor) throws Exception {
+        Path hold = Files.createFile(home.resolve("hold"));
+        String script = "exec %d>lock && flock %<d && sh bin/quorumwatch safe-to-restart".formatted(descriptor);
+
+        try {
+            assertThat(run(List.of("bash", "-c", script), Map.of())).endsWith("safe-to-restart");
+            // The build cannot end while it is held, so a lock that it had kept would time out.
+            String wait = String.valueOf(Waiting.LIMIT.toSeconds());
+            assertThat(run(List.of("flock", "-w", wait, "lock", "echo", "free"), Map.of()))
+                    .isEqualTo("free");
+        } finally {
+            Files.delete(hold);
+        }
+        awaitArchiveAttempt();
+    }
+
+    @Test
+    void anAttemptWithoutAResultIsRepeatedAfterAnHour() throws Exception {
+        assertThat(launch("status", Map.of("FAIL", "yes"))).contains("DumpLoadedClassList");
+        awaitArchiveAttempt();
+        File marker = home.resolve(".cache/quorumwatch").toFile().listFiles()[0];
+
+        assertThat(marker.setLastModified(
+                        marker.lastModified() - Duration.ofMinutes(50).toMillis()))
+                .isTrue();
+        assertThat(launch("status", Map.of())).doesNotContain("DumpLoadedClassList");
+        assertThat(marker.setLastModified(
+                        marker.lastModified() - Duration.ofMinutes(15).toMillis()))
+                .isTrue();
+        assertThat(launch("status", Map.of())).contains("DumpLoadedClassList");
+        awaitArchiveAttempt();
+        assertThat(launch("status", Map.of())).contains("SharedArchiveFile");
+    }
+
     /** An attempt ends by deleting its list of classes. */
     private void awaitArchiveAttempt() {
         Eventually.passes(
@@ -215,6 +253,10 @@ class LauncherIT {
     private String launch(String arguments, Map<String, String> variables) throws Exception {
         List<String> command = new ArrayList<>(List.of("sh", "bin/quorumwatch"));
         command.addAll(List.of(arguments.split(" ", -1)));
+        return run(command, variables);
+    }
+
+    private String run(List<String> command, Map<String, String> variables) throws Exception {
         ProcessBuilder builder = new ProcessBuilder(command).directory(home.toFile());
         builder.environment().keySet().retainAll(List.of("PATH"));
         builder.environment().putAll(Map.of("JAVA_HOME", home.toString(), "HOME", home.toString()));
