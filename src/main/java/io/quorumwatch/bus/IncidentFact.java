@@ -2,6 +2,7 @@ package io.quorumwatch.bus;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,7 +78,9 @@ public record IncidentFact(
         /** A threshold rule fires for them. The detail begins with its condition, and has the worst value and the limit. */
         THRESHOLD,
         /** The condition in the detail was firing, and has no verdict yet after a reload or a restart of the agent. */
-        NOT_EVALUATED;
+        NOT_EVALUATED,
+        /** The condition in the detail has shown that several sides may have accepted writes. That alone proves no loss. */
+        SPLIT;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {
@@ -93,12 +96,19 @@ public record IncidentFact(
             return this == RESTARTED
                     || this == LEADER_CHANGED
                     || this == DATA_LOST
+                    || this == SPLIT
                     || this == WAS_UNREACHABLE
                     || this == ENDED;
         }
     }
 
+    /** The conditions of a split, which version 0.12.0 stores and shares as {@link Kind#DATA_LOST}. */
+    private static final Set<String> SPLIT_CONDITIONS = Set.of("leader-multiple", "history-diverging");
+
     public IncidentFact {
+        if (kind == Kind.DATA_LOST && detail != null && SPLIT_CONDITIONS.contains(detail)) {
+            kind = Kind.SPLIT;
+        }
         members = List.copyOf(members);
         peers = List.copyOf(peers);
     }

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ServiceFindings;
+import io.quorumwatch.state.Split;
 import io.quorumwatch.state.StalledChain;
 import io.quorumwatch.state.VerdictEntry;
 import io.quorumwatch.state.VerdictTable;
@@ -63,7 +64,9 @@ final class AvailabilityRules {
                 .filter(topic -> addsOutage(topic, table.entries(), policy))
                 .map(topic -> Objects.requireNonNull(topic.fired()))
                 .filter(fired -> !fired.recovering())
-                .min(Comparator.comparing((Verdict fired) -> StalledChain.isUnconfirmed(state, fired))
+                // A split is no downtime, so it must not hide a younger verdict that is.
+                .min(Comparator.comparing((Verdict fired) -> Split.isShownBy(fired.condition(), state.plan()))
+                        .thenComparing(fired -> StalledChain.isUnconfirmed(state, fired))
                         .thenComparing(Verdict::since))
                 .orElse(null);
         Verdict stall = table.verdict(Condition.ROUND_STALL.key(), null);

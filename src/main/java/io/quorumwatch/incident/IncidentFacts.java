@@ -212,7 +212,8 @@ final class IncidentFacts {
         boolean split = Split.isShownBy(verdict.condition(), state.plan())
                 && HealthPolicy.of(state.plan()).addsOutage(verdict);
         if (split || Condition.isLossOfData(verdict.condition())) {
-            return Stream.of(new IncidentFact(Kind.DATA_LOST, subject, List.of(), null, verdict.condition()));
+            return Stream.of(new IncidentFact(
+                    split ? Kind.SPLIT : Kind.DATA_LOST, subject, List.of(), null, verdict.condition()));
         }
         MemberCase member = file.member(verdict.subject());
         boolean unreachable = Condition.MEMBER_DOWN.isOf(verdict)

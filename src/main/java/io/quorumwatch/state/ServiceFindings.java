@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the watchers know about a cluster's service beyond its scrapes. The cluster's next state includes it.
  *
- * @param outage the oldest verdict that means that the cluster does not serve, whatever its members show; or null
+ * @param outage the oldest verdict that means that the cluster does not serve, whatever its members show; else that of a split; or null
  * @param lastRoundAt when the latest round was finalized, by counters or logs; null unless rounds can be seen
  */
 public record ServiceFindings(

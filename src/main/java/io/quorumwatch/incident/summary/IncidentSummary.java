@@ -112,17 +112,13 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                         || (each.firing() && (!each.recovering() || each.severity() == Severity.CRITICAL)))
                 .map(IncidentCondition::condition)
                 .filter(this::threatensData);
-        return Stream.concat(pastRisks().filter(Condition::isLossOfData), threats)
-                .distinct();
+        Stream<String> losses = facts().facts(Set.of(Kind.DATA_LOST)).flatMap(fact -> Stream.ofNullable(fact.detail()));
+        return Stream.concat(losses, threats).distinct();
     }
 
     /** Whether several sides may have accepted writes during this incident. */
     boolean hadSplit() {
-        return pastRisks().anyMatch(condition -> !Condition.isLossOfData(condition));
-    }
-
-    private Stream<String> pastRisks() {
-        return facts().facts(Set.of(Kind.DATA_LOST)).flatMap(fact -> Stream.ofNullable(fact.detail()));
+        return facts().facts(Set.of(Kind.SPLIT)).findAny().isPresent();
     }
 
     private boolean threatensData(String condition) {

@@ -148,6 +148,7 @@ public final class Statements {
                     AGENT_OVERLOADED,
                     OUTAGE,
                     DATA_LOST,
+                    SPLIT,
                     ADDRESS_CHANGED,
                     ENDED,
                     OTHER,
