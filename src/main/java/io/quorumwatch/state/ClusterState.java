@@ -451,6 +451,10 @@ public final class ClusterState {
         return history.term();
     }
 
+    Timelines timelines() {
+        return history.timelines();
+    }
+
     /** Whether the cluster has been seen with a leader and a majority. From then on it gets no start-up grace. */
     public boolean hasServed() {
         return history.served();

@@ -22,9 +22,10 @@ record LeaderHistory(
         long observed,
         Map<String, Long> reported,
         long changes,
-        boolean served) {
+        boolean served,
+        Timelines timelines) {
 
-    static final LeaderHistory NONE = new LeaderHistory(null, Double.NaN, false, 0, Map.of(), 0, false);
+    static final LeaderHistory NONE = new LeaderHistory(null, Double.NaN, false, 0, Map.of(), 0, false, Timelines.NONE);
 
     LeaderHistory with(ObservedMember scraped, @Nullable ObservedMember soleLeader, Membership membership) {
         String current = soleLeader == null ? leader : soleLeader.name();
@@ -43,11 +44,18 @@ record LeaderHistory(
                 scraped.signals().isTrue(Signal.LEADS) && scraped.signals().has(Signal.TERM);
         double nextTerm = scraped.up() && leads ? scraped.signals().get(Signal.TERM) : term;
         return new LeaderHistory(
-                current, nextTerm, changed, nextObserved, nextReported, Math.max(changes, highest), served);
+                current,
+                nextTerm,
+                changed,
+                nextObserved,
+                nextReported,
+                Math.max(changes, highest),
+                served,
+                timelines.with(scraped, scraped.name().equals(current)));
     }
 
     LeaderHistory asServed() {
-        return new LeaderHistory(leader, term, replaced, observed, reported, changes, true);
+        return new LeaderHistory(leader, term, replaced, observed, reported, changes, true, timelines);
     }
 
     /** Renaming the leader, or removing it from the configuration, is not a leader change. */
@@ -61,6 +69,7 @@ record LeaderHistory(
                 observed,
                 retained,
                 changes,
-                served);
+                served,
+                timelines.retain(members));
     }
 }

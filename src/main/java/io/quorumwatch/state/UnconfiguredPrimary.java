@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.SignalNames;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
 
-    private static final String LOCKED = "locked";
     private static final String HOLDS_LOCK = "holds-lock";
     private static final String STREAMING = "streaming";
 
@@ -41,20 +41,26 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
     }
 
     /**
-     * Whether the member was the last primary that the agent saw, but another has led since and is gone too. It then lacks that one's writes,
-     * and may still be promoted if it starts first.
+     * Whether the member was the last primary that the agent saw, and never followed a later one that is gone too. It then lacks that one's
+     * writes, and may still be promoted if it starts first.
      */
     public boolean hasOutdated(String member) {
+        return isLostLastPrimary(member) && cluster.timelines().isBehind(member);
+    }
+
+    /** Whether the member was the last primary that the agent saw, but another has led since and is gone too. It may have followed that one. */
+    public boolean hasSucceeded(String member) {
+        return isLostLastPrimary(member) && cluster.timelines().wasSucceeded(member);
+    }
+
+    private boolean isLostLastPrimary(String member) {
         ObservedMember last = cluster.lastLeader();
         return last != null
                 && last.name().equals(member)
                 && !last.reachable(now)
                 && cluster.members().stream()
                         .noneMatch(each -> isFollowedBy(each)
-                                || (each.reachable(now) && each.signals().isTrue(Signal.LEADS)))
-                && cluster.members().stream()
-                        .map(ObservedMember::signals)
-                        .anyMatch(each -> each.has(LOCKED) && each.get(Signal.TERM) > cluster.lastLeaderTerm());
+                                || (each.reachable(now) && each.signals().isTrue(Signal.LEADS)));
     }
 
     /** Whether the member streams from a primary that is none of those that respond. */
@@ -62,7 +68,7 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
         Signals signals = member.signals();
         return member.reachable(now)
                 && signals.isTrue(STREAMING)
-                && signals.isTrue(LOCKED)
+                && signals.isTrue(SignalNames.LOCKED)
                 && isOnNewTimeline(member)
                 && cluster.members().stream()
                         .filter(each -> each.reachable(now))

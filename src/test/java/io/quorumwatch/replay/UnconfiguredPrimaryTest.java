@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Situation;
 import io.quorumwatch.state.Service;
+import io.quorumwatch.state.UnconfiguredPrimary;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,13 +30,22 @@ class UnconfiguredPrimaryTest {
 
     private static final int SUCCEEDED = 62;
 
-    /** m0 was the primary on timeline 1, and now all three stream on timeline 2. */
-    private static SignalCluster afterSwitchover() {
+    /** In the recording of a rejoined primary, its host has power again, and its successor's has not. */
+    private static final int BOTH_LOST = 138;
+
+    /** m0 is the primary on timeline 1. */
+    private static SignalCluster withPrimary() {
         SignalCluster cluster = new SignalCluster("profile: patroni", 3);
         cluster.members.forEach(
                 member -> member.set("locked", 1).set("streaming", 1).set("holds-lock", 0));
         cluster.member(0).set("streaming", 0).set("holds-lock", 1);
         cluster.run(20);
+        return cluster;
+    }
+
+    /** m0 was the primary on timeline 1, and now all three stream on timeline 2. */
+    private static SignalCluster afterSwitchover() {
+        SignalCluster cluster = withPrimary();
         cluster.members.forEach(member ->
                 member.set("leads", 0).set("streaming", 1).set("holds-lock", 0).set("term", 2));
         return cluster;
@@ -78,6 +89,99 @@ class UnconfiguredPrimaryTest {
                 .filteredOn(cause -> cause.proven())
                 .isNotEmpty()
                 .allSatisfy(cause -> assertThat(cause.next()).contains("Keep pg-1 stopped", "patronictl history"));
+    }
+
+    @Test
+    void aFormerPrimaryThatHasRejoinedIsStartedBeforeAnyFailover() {
+        Replayed replayed = Replayed.of("recordings/patroni/unconfigured-primary-rejoined");
+
+        assertThat(replayed.adviceAt(BOTH_LOST, "pg-1").safe()).isTrue();
+        assertThat(replayed.incidentAt(BOTH_LOST).situations().get(0).next())
+                .contains("patronictl history", "bring pg-1")
+                .doesNotContain("stopped", "loses nothing");
+    }
+
+    @Test
+    void theStepThatKeepsANodeStoppedStartsOnlyTheOthers() {
+        Situation situation = Replayed.of("recordings/patroni/unconfigured-primary-lost")
+                .incidentAt(75)
+                .situations()
+                .get(0);
+
+        assertThat(situation.next()).contains("Keep pg-1 stopped", "start each other absent node");
+        assertThat(situation.next()).doesNotContain("start each before");
+    }
+
+    @Test
+    void aFormerPrimaryThatNeverRejoinedIsOutdatedAfterAPowerCut() {
+        SignalCluster cluster = afterSwitchover();
+        cluster.member(0).stop();
+        cluster.run(20);
+        stopAll(cluster);
+
+        assertThat(isOutdated(cluster)).isTrue();
+        assertThat(cluster.incident().situations().get(0).next()).contains("Keep m0 stopped");
+    }
+
+    @Test
+    void aFormerPrimaryThatHasRejoinedIsNotSaidToHaveTheLatestWritesAfterAPowerCut() {
+        SignalCluster cluster = afterSwitchover();
+        cluster.run(20);
+        cluster.member(0).signals.remove("term");
+        cluster.run(2);
+        stopAll(cluster);
+
+        assertThat(isOutdated(cluster))
+                .as("although it reported no timeline while it stopped")
+                .isFalse();
+        assertThat(cluster.incident().situations().get(0).next())
+                .startsWith("A node that the agent could not see was the last primary");
+    }
+
+    @Test
+    void aReplicaThatWasPromotedByHandOutdatesNoPrimary() {
+        SignalCluster cluster = withPrimary();
+        cluster.member(1).set("leads", 1).set("streaming", 0).set("term", 2);
+        cluster.run(5);
+        cluster.member(1).set("leads", 0);
+        cluster.run(5);
+        cluster.member(0).stop();
+        cluster.run(5);
+        stopAll(cluster);
+
+        assertThat(isOutdated(cluster)).isFalse();
+    }
+
+    @Test
+    void timelinesFromBeforeARestoreAreForgotten() {
+        SignalCluster cluster = afterSwitchover();
+        cluster.members.forEach(member -> member.set("term", 5));
+        cluster.run(5);
+        cluster.member(2).stop();
+        cluster.member(0).set("term", 1).set("leads", 1).set("holds-lock", 1).set("streaming", 0);
+        cluster.member(1).set("term", 1);
+        cluster.run(20);
+        cluster.member(0).stop();
+        cluster.run(5);
+        assertThat(isOutdated(cluster))
+                .as("by the timeline of a replica that stopped before")
+                .isFalse();
+
+        cluster.member(1).set("term", 2);
+        cluster.run(5);
+        stopAll(cluster);
+        assertThat(isOutdated(cluster))
+                .as("in spite of its own earlier timeline")
+                .isTrue();
+    }
+
+    private static void stopAll(SignalCluster cluster) {
+        cluster.members.forEach(SignalCluster.Member::stop);
+        cluster.run(60);
+    }
+
+    private static boolean isOutdated(SignalCluster cluster) {
+        return new UnconfiguredPrimary(cluster.watch.clusterState(), cluster.now).hasOutdated("m0");
     }
 
     @Test

@@ -269,7 +269,13 @@ public final class Procedures {
         return finding.mayAct() ? renderer.select(finding.step()) : renderer.selectCheck(finding.step());
     }
 
-    private static Step noteOf(Verdict verdict) {
-        return Step.about(verdict.condition() + Runbook.NOTE, verdict);
+    /** The detail {@code kept_stopped} lets a note that starts absent members except those which another step keeps stopped. */
+    private Step noteOf(Verdict verdict) {
+        Step note = Step.about(verdict.condition() + Runbook.NOTE, verdict);
+        List<String> kept = file.members().stream()
+                .filter(member -> !member.answers() && QuorumFacts.mustStayStopped(member, file, now))
+                .map(MemberCase::name)
+                .toList();
+        return kept.isEmpty() ? note : note.with("kept_stopped", Prose.list(kept));
     }
 }

@@ -23,6 +23,9 @@ public final class QuorumFacts {
     /** The remedy that replaces the start of a former primary which lacks the writes of a later one. */
     public static final String OUTDATED_PRIMARY = "member-stopped.outdated";
 
+    /** The remedy for a former primary that has followed a later one, which the agent cannot see. */
+    public static final String SUCCEEDED_PRIMARY = "member-stopped.succeeded";
+
     static final String MEMBERS = "needed_members";
     static final String COUNT = "needed_count";
 
@@ -64,7 +67,9 @@ public final class QuorumFacts {
                 && last != null
                 && stopped.contains(last)) {
             // Only the last primary is sure to have every write.
-            return member.equals(last) ? needing(step, "last_primary", 1, List.of(member), file) : step;
+            boolean succeeded = new UnconfiguredPrimary(file.state(), now).hasSucceeded(member);
+            Step first = succeeded ? new Step(SUCCEEDED_PRIMARY, member, step.details()) : step;
+            return member.equals(last) ? needing(first, "last_primary", 1, List.of(member), file) : step;
         }
 
         if (!quorum.applies() || voters.total() < 2 || (quorum.isHeld() && quorum.isShortByCount())) {
@@ -82,6 +87,11 @@ public final class QuorumFacts {
         return lost && needed > 0 && needed <= choices.size() && choices.contains(step.member())
                 ? needing(step, "needed", needed, choices, file)
                 : step;
+    }
+
+    /** Whether no step may simply start the member, because it is fenced or lacks the writes of a later primary. */
+    static boolean mustStayStopped(MemberCase member, CaseFile file, Instant now) {
+        return member.isFenced() || new UnconfiguredPrimary(file.state(), now).hasOutdated(member.name());
     }
 
     private static boolean isFenced(String name, CaseFile file) {

@@ -9,6 +9,7 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.Link;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Names the members of a remedy's actions. */
-record StepActions(CaseFile file, Step step, String member) {
+record StepActions(CaseFile file, Step step, String member, Instant now) {
 
     /** A remedy without a restart among its actions may declare one with {@code restarts}. */
     Instruction of(Remedy remedy, String text) {
@@ -63,7 +64,8 @@ record StepActions(CaseFile file, Step step, String member) {
             case VOTERS, ANY -> voters().map(MemberCase::name);
             case ALL -> file.members().stream().map(MemberCase::name);
             case ABSENT ->
-                voters().filter(voter -> !voter.answers() && !voter.isFenced()).map(MemberCase::name);
+                voters().filter(voter -> !voter.answers() && !QuorumFacts.mustStayStopped(voter, file, now))
+                        .map(MemberCase::name);
             case NEEDED -> detail(QuorumFacts.MEMBERS);
             case NONE -> Stream.empty();
         };

@@ -30,11 +30,13 @@ final class StepRenderer {
     private static final Pattern MINUTE = Pattern.compile("([\\d-]+)T(\\d\\d:\\d\\d)[\\d:.]*Z");
 
     private final CaseFile file;
+    private final Instant now;
     private final Preconditions preconditions;
     private final Set<String> templates = new HashSet<>();
 
     StepRenderer(CaseFile file, Instant now) {
         this.file = file;
+        this.now = now;
         preconditions = new Preconditions(file, now);
     }
 
@@ -180,6 +182,6 @@ final class StepRenderer {
         boolean namesItself = member.name().equals(leader) && remedy.template().contains("{member}");
         String text = new StepTemplate(file.plan(), member, namesItself ? null : leader, details)
                 .render(step.remedy(), remedy.template());
-        return new StepActions(file, step, member.name()).of(remedy, text);
+        return new StepActions(file, step, member.name(), now).of(remedy, text);
     }
 }

@@ -74,8 +74,11 @@ public final class SuccessorDiagnosis implements Diagnosis {
     }
 
     private static Step stepFor(MemberCase primary, CaseFile file, Instant now) {
-        boolean outdated = new UnconfiguredPrimary(file.state(), now).hasOutdated(primary.name());
-        return Step.of(outdated ? QuorumFacts.OUTDATED_PRIMARY : CAUSE, primary);
+        UnconfiguredPrimary unconfigured = new UnconfiguredPrimary(file.state(), now);
+        if (unconfigured.hasOutdated(primary.name())) {
+            return Step.of(QuorumFacts.OUTDATED_PRIMARY, primary);
+        }
+        return Step.of(unconfigured.hasSucceeded(primary.name()) ? QuorumFacts.SUCCEEDED_PRIMARY : CAUSE, primary);
     }
 
     private static Step withFailedWatchdogs(Step step, List<MemberCase> replicas) {

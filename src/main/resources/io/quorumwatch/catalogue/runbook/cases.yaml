@@ -28,6 +28,7 @@
 .silent: its host does not respond
 .stopped: it has been stopped
 .stuck: it does not recover
+.succeeded: it has followed a later leader that the agent could not see
 .tls: the TLS handshake fails
 .trailing-slash: the URL ends with a slash
 .two-sides: both leaders of a split brain have stopped
@@ -42,6 +43,7 @@
 "all_needed": service needs several stopped members
 "awaits_primary": it waits for the former Primary
 "last_primary": all have stopped, and it led last
+"kept_stopped": a member must stay stopped
 "needed": the quorum needs it
 "unanswered": new connections hang
 "cut_off": one member is cut off

@@ -703,6 +703,12 @@ remedies:
       Keep {member} stopped until there is a {term:leader} again. A {term:member} that the agent could not see has led since, so {member} lacks
       its writes, and could still be promoted. Find that {term:member}, and start it first.
     action: {inspect: membership, of: none}
+  member-stopped.succeeded:
+    step: >-
+      A {term:member} that the agent could not see was the last {term:leader}, and has the latest writes. Find that {term:member}, and start it
+      first. If you cannot, start {member} and the others.
+    action: [{inspect: membership, of: none}, {start: member}]
+    then: {start: absent}
   member-stopped.removed:
     brief: Find out whether {member} was removed on purpose. If so, take it out of the agent's configuration.
     step: >-

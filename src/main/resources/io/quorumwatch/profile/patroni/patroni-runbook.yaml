@@ -211,6 +211,16 @@ remedies:
       agent's configuration. If it is gone for good, fail over to the running replica that is furthest ahead, which loses any writes that were
       not replicated.
     action: {inspect: status, of: none}
+  member-stopped.succeeded:
+    brief: >-
+      Start the last new leader that `patronictl history` lists. If you cannot, bring {member} on {host} back before any failover.
+    step: >-
+      A node that the agent could not see was the last primary, and has the latest writes. Start the last new leader that `patronictl history`
+      lists, and add it to the agent's configuration. If you cannot, bring {member} on {host} back, which has followed it, together with the
+      other absent nodes, and allow 20 s for a promotion. Only then fail over as `quorumwatch recover {cluster} --lost MEMBERS` prints. Writes
+      that no running node has received are lost.
+    action: [{inspect: status, of: none}, {start: member}]
+    then: [{start: absent}, {run: failover, of: none, loses-writes: true}]
   split-brain.stopped:
     step: >-
       Make sure that PostgreSQL is down on {member}, and copy its data directory. When Patroni runs there again, it can rewind {member}, which
@@ -278,10 +288,18 @@ remedies:
     then: {inspect: status, of: voters}
   # With an absent node, only no-successor knows which replicas to try before a failover.
   leader-absent.note:
-    - if: [member-down]
+    - if: [member-down, detail.kept_stopped]
       unless: [dcs-unreachable]
       step:
         - &dcs No replica is promoted unless the DCS ({parameter.dcs}) accepts Patroni's writes; for etcd, see `etcdctl alarm list`.
+        - >-
+          Leave {detail.kept_stopped} stopped, but try to start each other absent node before a manual failover, because it can have writes that
+          the running ones lack.
+      action: [{inspect: dcs}, {start: absent}]
+    - if: [member-down]
+      unless: [dcs-unreachable]
+      step:
+        - *dcs
         - An absent node can have writes that the running ones lack, so try to start each before a manual failover.
       action: [{inspect: dcs}, {start: absent}]
     - if: [postgres-stopped]

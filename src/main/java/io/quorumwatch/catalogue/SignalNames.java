@@ -1,0 +1,19 @@
+package io.quorumwatch.catalogue;
+
+/**
+ * The names of single systems' signals that several classes outside {@code profile} read. A name that one class reads is a constant of that
+ * class. Internal.
+ */
+public final class SignalNames {
+
+    /** The member is the only voter of its cluster. */
+    public static final String ALONE = "alone";
+
+    /** Some member holds the leader lock in the external store. */
+    public static final String LOCKED = "locked";
+
+    /** The member's manager runs, but cannot query its server. */
+    public static final String STATE_UNKNOWN = "state-unknown";
+
+    private SignalNames() {}
+}
