@@ -13,7 +13,7 @@ class ReplacedBlockTest {
     void theResolutionNamesTheChainAndTheReplacedBlock() {
         Incident last = Replayed.of("recordings/interop/forgery-replaced").incidentAt(Replayed.END);
         assertThat(last.resolved()).isTrue();
-        assertThat(last.firstCause().headline()).matches("chain 902 executed .*, and block \\d+ was replaced");
+        assertThat(last.firstCause().headline()).matches("chain 902 executed .*, and block \\d+ was replaced\\. If .*");
     }
 
     @Test

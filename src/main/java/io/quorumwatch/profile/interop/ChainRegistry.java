@@ -57,6 +57,13 @@ final class ChainRegistry {
         return sources.get(chainId);
     }
 
+    /** The other nodes that serve the same chain. */
+    Stream<ChainFollower> peers(ChainFollower node) {
+        return all().stream()
+                .filter(other ->
+                        !other.equals(node) && other.isIdentified() && Objects.equals(other.chainId(), node.chainId()));
+    }
+
     /** The newest head that any node of the same chain has reported. */
     Block bestHead(ChainFollower node, Block own) {
         return newest(node, own, ChainFollower::latest);

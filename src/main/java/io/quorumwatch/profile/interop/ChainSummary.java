@@ -150,7 +150,16 @@ record ChainSummary(ChainFollower chain, ChainRegistry chains, long now) {
                         : "")
                 + "block " + message.execution.block() + " log " + message.execution.logIndex() + " " + problem
                 + (id == null ? "" : " (" + id.text() + ")")
-                + (message.error != null && isUnverified(message) ? ": " + message.error : "");
+                + (isUnverified(message) ? obstacle(message) : "");
+    }
+
+    private static String obstacle(TrackedMessage message) {
+        if (message.error != null) {
+            return ": " + message.error;
+        }
+        return message.sourceKeepsFailing() && message.sourceMember != null
+                ? ": node " + message.sourceMember + " returns no logs"
+                : "";
     }
 
     private String disputants(@Nullable Identifier id) {

@@ -120,22 +120,31 @@ record MessageVerifier(ChainRegistry chains, InteropSettings settings, MessageEv
         if (block.timestamp() != id.timestamp()) {
             return Validity.TIMESTAMP_MISMATCH;
         }
-        if (pass.log == Validity.PENDING && pass.needsReceipts) {
-            fetch(
-                    message,
-                    pass,
-                    source,
-                    Calls.allLogs(block, id.origin(), source.history.mayServeReceipts()),
-                    response -> acceptReceipts(claim, pass, source, block, response));
-        } else if (pass.log == Validity.PENDING) {
-            fetch(
-                    message,
-                    pass,
-                    source,
-                    Calls.sourceLogs(block, id.origin()),
-                    response -> acceptLogs(claim, pass, block, response));
+        if (pass.log == Validity.PENDING) {
+            fetchLogs(message, claim, pass, source, block);
         }
         return pass.log;
+    }
+
+    private void fetchLogs(
+            TrackedMessage message, ExecutingMessage claim, Pass pass, ChainFollower source, Block block) {
+        String origin = claim.refersTo().origin();
+        boolean receipts = pass.needsReceipts;
+        Question call = receipts
+                ? Calls.allLogs(block, origin, source.history.mayServeReceipts())
+                : Calls.sourceLogs(block, origin);
+        fetch(message, pass, source, call, response -> {
+            if (receipts) {
+                acceptReceipts(claim, pass, source, block, response);
+            } else {
+                acceptLogs(claim, pass, block, response);
+            }
+            message.sourceMisses = pass.log == Validity.PENDING ? message.sourceMisses + 1 : 0;
+        });
+        if (message.sourceKeepsFailing()) {
+            SpareLogs spare = new SpareLogs(claim, pass, block);
+            chains.peers(source).forEach(node -> spare.next(node).ifPresent(message.fetches::add));
+        }
     }
 
     private static void acceptLogs(ExecutingMessage claim, Pass pass, Block block, RpcResponse logs) {
@@ -200,9 +209,9 @@ record MessageVerifier(ChainRegistry chains, InteropSettings settings, MessageEv
 
     private static void fetch(
             TrackedMessage message, Pass pass, ChainFollower node, Question call, Consumer<RpcResponse> handler) {
-        message.fetches.add(new Fetch(node, pass.impact == Impact.NONE ? call : Calls.fresh(call), response -> {
+        message.fetches.add(new Fetch(node, pass.own(call), response -> {
             pass.responses++;
-            message.error = response.failed() ? response.error() : message.error;
+            message.error = response.failed() ? "node " + node.member + ": " + response.error() : message.error;
             handler.accept(response);
         }));
     }

@@ -5,8 +5,10 @@ import io.quorumwatch.bus.MessageStatus;
 import io.quorumwatch.source.rpc.Question;
 import io.quorumwatch.source.rpc.RpcResponse;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +73,12 @@ final class TrackedMessage {
         Validity log = Validity.PENDING;
         boolean needsReceipts;
         boolean logsEmpty;
+
+        /** How many responses the executing node and the source node have given. */
         int responses;
+
+        /** The other nodes of the source chain whose next call is for all logs of the block. */
+        final Set<String> sparesForReceipts = new HashSet<>();
 
         /** The log appears to be missing, but only empty responses say so. */
         boolean unproven;
@@ -83,7 +90,15 @@ final class TrackedMessage {
             this.impact = impact;
             this.suspected = suspected;
         }
+
+        /** The call under the ID that this pass uses. */
+        Question own(Question call) {
+            return impact == Impact.NONE ? call : Calls.fresh(call);
+        }
     }
+
+    /** The calls for logs and for receipts, and one retry. */
+    private static final int MAX_SOURCE_MISSES = 3;
 
     final Execution execution;
 
@@ -111,9 +126,12 @@ final class TrackedMessage {
 
     List<Fetch> fetches = List.of();
 
-    /** The latest error of a call for its headers or logs. */
+    /** The latest error of a call for its headers or logs, with the name of the node. */
     @Nullable
     String error;
+
+    /** Consecutive responses of the source node that lacked the logs. It outlasts a pass, because failing calls are retried ever more slowly. */
+    int sourceMisses;
 
     /** Whether the evidence has changed since the message was last evaluated. */
     boolean dirty = true;
@@ -172,6 +190,10 @@ final class TrackedMessage {
                 }
             }
         }
+    }
+
+    boolean sourceKeepsFailing() {
+        return sourceMisses >= MAX_SOURCE_MISSES;
     }
 
     boolean isUndeclared() {

@@ -102,14 +102,20 @@ remedies:
       If that chain has no member, add one, or list the whole dependency set in parameters.chains.
     action: {inspect: status, of: all}
   safe-message-unverified:
-    brief: >-
-      Compare the message with its source log on an independent node. GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched lists
-      it.
-    step: >-
-      A message became safe or final without being verified; it may still be valid.
-      Find it in GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched and compare it with its source log on an independent node.
-      Then give the agent a node of the source chain that is in sync and serves that block's logs.
-    action: {inspect: data}
+    - if: [detail.says]
+      brief: >-
+        Compare the message with its source log on an independent node. On {member}, {detail.says}.
+      check: &compare-with-source >-
+        A message became safe or final without being verified; it may still be valid.
+        Find it in GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched and compare it with its source log on an independent node.
+      step: &serve-logs Then give the agent a node of the source chain that is in sync and serves that block's logs.
+      action: {inspect: data}
+    - brief: >-
+        Compare the message with its source log on an independent node. GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched lists
+        it.
+      check: *compare-with-source
+      step: *serve-logs
+      action: {inspect: data}
   messages-unread:
     step: >-
       Check queued_blocks and last_error in GET /api/v1/clusters/{cluster}/messages.
@@ -174,5 +180,5 @@ headlines:
   # Of several signals, the first in alphabetical order applies.
   message-invalid.absent-chain: chain {chain-id} {has} executed a message from chain {absent-chain}, which parameters.chains lacks
   message-invalid.chain-id: chain {chain-id} {has} executed an invalid cross-chain message
-  chain-stalled.chain-id: "{subjects} {has} no new blocks of chain {chain-id}"
+  chain-stalled.chain-id: "{subjects} {has} no recent block of chain {chain-id}"
   endpoint-inconsistent: "{subjects} {is} returning outdated blocks"

@@ -45,7 +45,9 @@ questions:
     also: [message-undeclared, transactions-missing, message-unverified, safe-message-unverified, nodes-disagree]
     figures: ["at most {messages-open} unsettled per chain"]
 headlines:
-  message-invalid.ended: "chain {chain-id} executed an invalid cross-chain message, and block {replaced-block} was replaced"
+  message-invalid.ended: >-
+    chain {chain-id} executed an invalid cross-chain message, and block {replaced-block} was replaced.
+    If you enabled the failsafe, find out how the message was accepted before you disable it
 group-signals:
   in-group: [&rpc {metrics: [rpc_answer], how: derived}]
   unready: [*rpc]
@@ -122,7 +124,7 @@ rules:
     above: head-age-seconds
     keep-firing: true
     availability: not_ready
-    summary: "{member} has no new blocks"
+    summary: "{member} has no recent block"
     description: "No node of its chain has a block from the last {head-age-seconds} seconds. The sequencer has stopped, or the nodes are not syncing."
     blind-spot: "While its nodes catch up, they do not show whether the chain has new blocks. Add another node of that chain."
   chain-unreachable:
