@@ -163,7 +163,7 @@ remedies:
 headlines:
   member-unready: a component of {subjects} {is} not running
   node-data-outdated: "{subjects} went back to older data"
-  main-node-unreachable: the main node {is} unreachable
+  main-node-unreachable: "{subjects} {is} getting no response from the main node"
   blocks-stopped: the chain {is} producing no blocks
-  sync-behind: "{subjects} {is} falling behind the chain"
+  sync-behind: "{subjects} {is} behind the head of the chain"
   sync-behind.sync-stopped: "{subjects} {has} stopped applying blocks"
