@@ -37,7 +37,7 @@ final class RefusalEnd {
     static String of(Reason reason, WatchPlan plan) {
         return switch (reason) {
             case NOT_LOOKED_YET, STALE -> "This ends with the next timely response.";
-            case NOT_CAUGHT_UP -> "This ends when every voter has caught up.";
+            case NOT_CAUGHT_UP -> "This ends when every voter has caught up" + see(plan);
             case CONDITION_TRUE -> "This ends when the conditions clear" + see(plan);
             case UNKNOWN -> "This ends when the agent has the data for them" + see(plan);
             case NO_SINGLE_LEADER -> "This ends when the voters agree on one" + see(plan);
