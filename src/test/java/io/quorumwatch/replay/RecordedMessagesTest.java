@@ -335,6 +335,25 @@ class RecordedMessagesTest {
                 .hasValueSatisfying(title -> assertThat(title).contains("m2").doesNotContain("m0"));
     }
 
+    @Test
+    void theResolutionOfAReplacedBlockMentionsTheFailsafe() {
+        assertThat(messagesOf("recordings/interop/forgery-replaced"))
+                .last()
+                .asString()
+                .contains("Resolved", "If you enabled the failsafe, find out how the message was accepted before")
+                .doesNotContain("bridge");
+    }
+
+    @Test
+    void aRollingRestartAtNewAddressesIsSilentAndNoFaultOfTheAgentsDns() {
+        assertThat(play("recordings/consul/rolling-new-addresses").incidents())
+                .flatMap(Incident::causes)
+                .extracting(RankedCause::cause)
+                .contains("member-stopped")
+                .doesNotContain("agent-dns-failing");
+        assertThat(messages).isEmpty();
+    }
+
     private List<String> messagesOf(String recording) {
         var unused = play(recording);
         return messages;

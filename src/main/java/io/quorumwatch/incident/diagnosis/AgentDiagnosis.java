@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
@@ -67,13 +68,20 @@ final class AgentDiagnosis implements Diagnosis {
         ObservedMember observed = member.history().observed();
         boolean hasProxy = observed.config().access().client().proxy() != null;
         // A check has a status as its cause only if a gateway sent it.
-        Stream<Finding> checks = observed.checks().stream().flatMap(check -> finding(check.cause(), hasProxy, true));
+        Stream<Finding> checks = observed.checks().stream()
+                .flatMap(check -> finding(check.cause(), hasProxy, true)
+                        .filter(finding -> finding.failure().kind().isLocal() || !predatesReturn(check, observed)));
         return Stream.concat(
                 finding(
                         observed.connectionFailure(),
                         hasProxy,
                         hasProxy && member.look().mayBeAStandIn()),
                 checks);
+    }
+
+    /** Checks are rarer than scrapes, so the latest one can be from the member's absence. */
+    private static boolean predatesReturn(ClientCheck check, ObservedMember member) {
+        return check.at().isBefore(member.lifecycle().reachableSince());
     }
 
     private static Stream<Finding> finding(

@@ -2,9 +2,11 @@ package io.quorumwatch.incident.diagnosis;
 
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.RequestFailure.Kind;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +34,37 @@ class AgentDiagnosisTest {
                 .firesFor("m2", "client-check-failing")
                 .ranking()
                 .begins(cause, VERY_LIKELY, "m2");
+    }
+
+    @Test
+    void aChecksDnsErrorCountsOnlyIfItIsFromAfterTheMembersReturn() {
+        Case returned = Case.of("consul", 3)
+                .passes(5)
+                .refuses("m2")
+                .passes(20)
+                .answers("m2")
+                .status(failedLookupAt(50), "m2")
+                .passes(2)
+                .firesFor("m2", "client-check-failing");
+        returned.ranking().doesNotName("agent-dns-failing");
+
+        returned.passes(3)
+                .status(failedLookupAt(59), "m2")
+                .passes(1)
+                .ranking()
+                .begins("agent-dns-failing", VERY_LIKELY, "m2");
+    }
+
+    private static MemberStatus failedLookupAt(int second) {
+        RequestFailure failure = RequestFailure.of(Kind.DNS, "no such host");
+        return MemberStatus.NONE.withChecks(List.of(new ClientCheck(
+                ClientCheck.Kind.READ,
+                ClientCheck.Outcome.FAILED,
+                Case.START.plusSeconds(second),
+                0,
+                failure.message(),
+                null,
+                failure)));
     }
 
     @Test
