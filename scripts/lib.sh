@@ -33,7 +33,7 @@ conda_programs='helm:kubernetes-helm kubectl:kubernetes-client kube-apiserver:ku
 
 # The servers that "fetch-servers --all" adds. Those named -lab are shared with the fault lab.
 # shellcheck disable=SC2034 # read by others
-server_programs='vault-lab nomad-lab consul-lab zookeeper-lab patroni-lab postgres etcd-3.5 smtp-lab'
+server_programs='vault-lab nomad-lab consul-1.7 zookeeper-lab patroni-lab postgres etcd-3.5 smtp-lab'
 
 # The Java that runs everything: JAVA_HOME's where it is set, so that Maven and the jar agree.
 java_command() {

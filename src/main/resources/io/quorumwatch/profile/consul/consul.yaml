@@ -1,4 +1,4 @@
-# Consul servers. Tested with Consul 1.7.3.
+# Consul servers. Tested with Consul 1.7.3 and 1.14.11.
 
 extends: raft
 service: {needs: majority}

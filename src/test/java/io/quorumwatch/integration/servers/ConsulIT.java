@@ -14,7 +14,7 @@ class ConsulIT {
 
     @Test
     void isScrapedAndCheckedAsTheManualDescribes() throws Exception {
-        Path consul = Programs.require("consul-lab");
+        Path consul = Programs.require("consul-1.7");
         ManualPage page = ManualPage.of("consul");
         List<Integer> ports = FreePorts.takeStable(3);
         String management = UUID.randomUUID().toString();
