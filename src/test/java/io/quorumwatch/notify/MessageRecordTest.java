@@ -207,6 +207,33 @@ class MessageRecordTest {
     }
 
     @Test
+    void aWarningThatGivesWayToTheOutageAlertIsLoggedAsReplaced() {
+        world.fire("kv", Trouble.WARNING);
+        world.advance(30);
+        world.fire("kv", Trouble.WARNING, Trouble.firing("cluster-not-ready", Severity.PAGE));
+        world.advance(30);
+
+        assertThat(world.alertmanager.news()).containsExactly("kv warning", "kv page", "kv resolved");
+        assertThat(log(ALERTMANAGER)).containsExactly("SENT Firing (warning) warning", "SENT Firing (page) page");
+        assertThat(world.messageEvents).map(MessageEvent::reason).containsOnlyOnce(DeliveryReason.REPLACED);
+
+        world.recover("kv");
+        world.advance(90);
+        assertThat(log(ALERTMANAGER)).endsWith("SENT Resolved resolved");
+    }
+
+    @Test
+    void aPageThatEndsWhileItsIncidentStaysOpenIsLoggedAsResolved() {
+        IncidentCondition outage = Trouble.firing("cluster-not-ready", Severity.PAGE);
+        world.fire("kv", Trouble.BREACH, outage);
+        world.advance(30);
+        world.fire("kv", outage);
+        world.advance(30);
+
+        assertThat(log(ALERTMANAGER)).endsWith("SENT Resolved resolved");
+    }
+
+    @Test
     void aReminderAndANewRoutingKeySayWhy() {
         world.configure(
                 world.slack.config().withTiming(Duration.ZERO, Duration.ofMinutes(5)), world.pagerDuty.config());

@@ -205,9 +205,19 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
             return DeliveryReason.REPEAT;
         }
         if (delivery.alert().resolved()) {
-            return isReplaced(delivery.alert()) ? DeliveryReason.REPLACED : delivery.reason();
+            boolean replaced = isReplaced(delivery.alert()) || givesWayToOutage(delivery.alert());
+            return replaced ? DeliveryReason.REPLACED : delivery.reason();
         }
         return delivery.expiresAt() == null ? delivery.reason() : DeliveryReason.TEXT_CHANGED;
+    }
+
+    /** Whether the cluster's outage alert takes over from this one, whose end is therefore no recovery. */
+    private boolean givesWayToOutage(Alert ended) {
+        return ended.channel().equals(Channel.ON_CALL)
+                && ended.content().resolution() == null
+                && table.of(ended.alias()).stream()
+                        .map(Delivery::alert)
+                        .anyMatch(each -> each.outage() && !each.resolved());
     }
 
     @Override
