@@ -83,8 +83,7 @@ final class NotifyCommand extends CommandGroup {
             results.forEach(format.isJson() ? this::printJson : this::printText);
             List<Skipped> skipped = notification.skipped(config.notification());
             skipped.forEach(each -> printSkipped(each, format));
-            if (cluster != null
-                    && skipped.size() == config.notification().receivers().size()) {
+            if (notification.skipsAll(config.notification())) {
                 throw CommandFailure.failed(
                         "no receiver matches the cluster " + cluster + ", so its on-call alerts reach nobody");
             }

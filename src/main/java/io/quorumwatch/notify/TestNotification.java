@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A synthetic incident for testing receivers. It has its own cluster name, so it cannot resolve or inhibit a real alert. */
@@ -85,6 +86,12 @@ public final class TestNotification {
                 .filter(each -> !reaches(each.getKey(), settings))
                 .map(each -> new Skipped(each.getKey().kind(), each.getValue()))
                 .toList();
+    }
+
+    /** Whether there are receivers, and all are skipped. The heartbeat is not one of them. */
+    public boolean skipsAll(NotifySettings settings) {
+        Set<Receiver> receivers = ReceiverNames.of(settings).keySet();
+        return !receivers.isEmpty() && receivers.stream().noneMatch(each -> reaches(each, settings));
     }
 
     private boolean reaches(Receiver receiver, NotifySettings settings) {

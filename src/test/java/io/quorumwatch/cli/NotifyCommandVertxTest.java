@@ -155,6 +155,25 @@ class NotifyCommandVertxTest {
     }
 
     @Test
+    void aClustersTestPassesWithOnlyAHeartbeat() throws IOException {
+        Ended ended = run("notify test --cluster kv", "heartbeat: 'http://MOCK/beat'");
+
+        assertThat(ended.code()).as("%s", ended).isZero();
+        assertThat(mock.requests()).extracting(MockReceiver.Request::uri).containsExactly("/beat");
+    }
+
+    @Test
+    void aClustersTestFailsIfOnlyTheHeartbeatWasTriedBesideARepeatedReceiver() throws IOException {
+        String other = "{url: 'http://MOCK/web', match: {cluster: web}}";
+
+        Ended ended = run(
+                "notify test --cluster kv", "heartbeat: 'http://MOCK/beat', webhooks: [" + other + ", " + other + "]");
+
+        assertThat(ended.code()).isEqualTo(1);
+        assertThat(mock.requests()).extracting(MockReceiver.Request::uri).containsExactly("/beat");
+    }
+
+    @Test
     void triesEveryReceiverWithTheClustersLabels() throws IOException {
         String receivers =
                 "alertmanagers: ['http://u:s3cr3t@MOCK/am?key=s3cr3t'], webhooks: ['http://MOCK/hook'], slack: 'http://MOCK/slack/s3cr3t',"
