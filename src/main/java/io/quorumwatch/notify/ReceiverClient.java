@@ -94,8 +94,8 @@ final class ReceiverClient implements Transport, AutoCloseable {
     }
 
     @Override
-    public Future<String> get(Destination destination, String parameter, int maxBytes, Duration timeout) {
-        return exchange(destination, timeout, request -> {
+    public Future<String> get(Destination destination, String parameter, int maxBytes) {
+        return exchange(destination, request -> {
             request.setURI(request.getURI() + (request.getURI().contains("?") ? "&" : "?") + parameter);
             request.setMethod(HttpMethod.GET).headers().remove(HttpHeaders.CONTENT_TYPE);
             return request.send().compose(response -> wholeBody(response, maxBytes));
@@ -175,22 +175,17 @@ final class ReceiverClient implements Transport, AutoCloseable {
     }
 
     private <T> Future<T> exchange(Destination destination, Function<HttpClientRequest, Future<T>> action) {
-        return exchange(destination, TIMEOUT, action);
-    }
-
-    private <T> Future<T> exchange(
-            Destination destination, Duration timeout, Function<HttpClientRequest, Future<T>> action) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.POST)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .putHeader(HttpHeaders.USER_AGENT, "quorumwatch");
-        long deadline = clock.nanos() + timeout.toNanos();
+        long deadline = clock.nanos() + TIMEOUT.toNanos();
         Endpoint endpoint = Endpoint.of(
                 destination.receiver().integration().requestUrl(destination.url()),
                 destination.receiver().config().access());
         Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options));
         // A connection that opens after the timeout is closed unused: a late request could overtake a newer one.
-        return within(timeout, opened)
+        return within(TIMEOUT, opened)
                 .compose(request -> within(Duration.ofNanos(deadline - clock.nanos()), action.apply(request)))
                 .andThen(finished -> opened.onComplete((request, failure) -> {
                     if (request != null) {
@@ -201,7 +196,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
                         failure instanceof DeliveryFailure
                                 ? failure
                                 : new DeliveryFailure(
-                                        Urls.scrub(describe(failure, timeout), destination.url())
+                                        Urls.scrub(describe(failure), destination.url())
                                                 + (opened.succeeded() ? "" : proxyHint(destination)),
                                         opened.succeeded() ? Scope.UNCERTAIN : Scope.RECEIVER,
                                         Duration.ZERO)));
@@ -219,9 +214,9 @@ final class ReceiverClient implements Transport, AutoCloseable {
         return onContext.future().timeout(Math.max(1, timeout.toMillis()), TimeUnit.MILLISECONDS);
     }
 
-    private static String describe(Throwable failure, Duration timeout) {
+    private static String describe(Throwable failure) {
         if (failure instanceof TimeoutException) {
-            return "no response within " + timeout.toSeconds() + " s";
+            return "no response within " + TIMEOUT.toSeconds() + " s";
         }
         return failure instanceof SSLException || failure.getCause() instanceof SSLException
                 ? "TLS: " + Failure.classify(failure).message()

@@ -3,7 +3,6 @@ package io.quorumwatch.notify;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.vertx.core.Future;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -51,8 +50,8 @@ public interface Transport {
         return Future.succeededFuture(Response.UNDATED);
     }
 
-    /** Reads the destination's URL with this further query parameter. Fails unless the status is 200 and the whole body comes within the limits. */
-    default Future<String> get(Destination destination, String parameter, int maxBytes, Duration timeout) {
+    /** Reads the destination's URL with this further query parameter. Fails unless the status is 200 and the body is within the limit. */
+    default Future<String> get(Destination destination, String parameter, int maxBytes) {
         return Future.failedFuture("GET is not supported");
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.VirtualTime;
 import io.vertx.core.Vertx;
@@ -36,7 +35,7 @@ class ActiveAlertsVertxTest {
         return await(OnContext.run(vertx.getOrCreateContext(), () -> {
             ReceiverClient client = new ReceiverClient(vertx, new VirtualTime());
             return client.resolve(receiver)
-                    .compose(destination -> client.get(destination, "filter=a", maxBytes, Waiting.LIMIT))
+                    .compose(destination -> client.get(destination, "filter=a", maxBytes))
                     .andThen(done -> client.close());
         }));
     }

@@ -9,10 +9,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -45,9 +43,6 @@ final class ModelLink {
 
     /** How many requests to each receiver have failed. */
     final Map<ModelReceiver, Integer> failures = new HashMap<>();
-
-    /** When lookups timed out although Alertmanager could be reached. */
-    final List<Instant> slowLookups = new ArrayList<>();
 
     private final Simulation world;
     private final SimulatedAgent agent;
@@ -120,25 +115,21 @@ final class ModelLink {
         return probe(destination).map(connected -> world.receiver(destination).response());
     }
 
-    Future<String> listAlerts(Destination destination, Duration timeout) {
+    Future<String> listAlerts(Destination destination) {
         ModelReceiver receiver = world.receiver(destination);
         return destination.url().getHost().equals(DEAD_HOST)
                 ? Future.failedFuture(unreachable())
-                : exchange(receiver, timeout.toMillis(), receiver::listAlerts);
+                : exchange(receiver, receiver::listAlerts);
     }
 
     private <T> Future<T> exchange(ModelReceiver receiver, Supplier<Future<T>> request) {
-        return exchange(receiver, TIMEOUT_MILLIS, request);
-    }
-
-    private <T> Future<T> exchange(ModelReceiver receiver, long timeoutMillis, Supplier<Future<T>> request) {
         Promise<T> promise = Promise.promise();
         promise.future().onFailure(failure -> failures.merge(receiver, 1, Integer::sum));
         if (cut || resetsConnection.test(receiver)) {
             if (!cut) {
                 respondedAgainAt.put(receiver, Instant.MAX);
             }
-            var unused = agent.after(cut ? timeoutMillis : USUAL_MILLIS, () -> promise.fail(unreachable()));
+            var unused = agent.after(cut ? TIMEOUT_MILLIS : USUAL_MILLIS, () -> promise.fail(unreachable()));
             return promise.future();
         }
         Latency drawn = latency.get();
@@ -148,17 +139,12 @@ final class ModelLink {
         } else {
             var unused = world.time.after(drawn.requestMillis(), () -> response.handle(request.get()));
         }
-        var unused = agent.after(Math.min(drawn.roundTripMillis(), timeoutMillis), () -> {
-            if (drawn.roundTripMillis() < timeoutMillis) {
+        var unused = agent.after(Math.min(drawn.roundTripMillis(), TIMEOUT_MILLIS), () -> {
+            if (drawn.roundTripMillis() < TIMEOUT_MILLIS) {
                 respondedAgainAt.replace(receiver, Instant.MAX, world.time.wall());
                 promise.handle(response.future());
             } else {
-                // A lookup that is given up early does not make the receiver a failing one.
-                if (timeoutMillis == TIMEOUT_MILLIS) {
-                    respondedAgainAt.put(receiver, Instant.MAX);
-                } else {
-                    slowLookups.add(world.time.wall());
-                }
+                respondedAgainAt.put(receiver, Instant.MAX);
                 promise.fail(new DeliveryFailure("no response", Scope.UNCERTAIN, Duration.ZERO));
             }
         });

@@ -47,6 +47,9 @@ class PagingWorldTest {
     /** Seed 55 draws a fleet with more than 20 clusters. The others are regressions. */
     private static final int[] FURTHER_SEEDS = {55, 158, 166};
 
+    /** A regression with the receivers that it draws: independent agents share a slow Alertmanager. */
+    private static final int SLOW_ALERTMANAGER_SEED = 442;
+
     private Random random;
     private PagingWorld world;
     private PagingPromises promises;
@@ -54,7 +57,9 @@ class PagingWorldTest {
     static IntStream seeds() {
         String chosen = System.getProperty("seed");
         return chosen == null
-                ? IntStream.concat(Seeds.first(8), IntStream.of(FURTHER_SEEDS)).distinct()
+                ? Stream.of(Seeds.first(8), IntStream.of(FURTHER_SEEDS), IntStream.of(SLOW_ALERTMANAGER_SEED))
+                        .flatMapToInt(each -> each)
+                        .distinct()
                 : Stream.of(chosen.split(",")).mapToInt(Integer::parseInt);
     }
 
@@ -160,19 +165,10 @@ class PagingWorldTest {
         return wakeUps
                 + switch (disturbance) {
                     // The isolated agent pages for itself, and again when it sees that the cluster is down.
-                    case ONE_ISOLATED -> 2 + (layout.independent() ? repeatsAfterSlowLookups(since) : 0);
+                    case ONE_ISOLATED -> 2;
                     case REPLACED -> world.stateLostAt.isAfter(since) ? 1 : 0;
                     default -> 0;
                 };
-    }
-
-    /** The returning agent ends its earlier alert, which can be the others' too. It repeats that until a lookup succeeds. */
-    private int repeatsAfterSlowLookups(Instant since) {
-        long slow = world.agents.stream()
-                .flatMap(agent -> agent.notifier.link.slowLookups.stream())
-                .filter(since::isBefore)
-                .count();
-        return (int) Math.min(slow, RESOLUTION_REPEATS);
     }
 
     /** In a fleet, only the agents that watch a cluster can see its fault, so one witness may have nothing to report. */
@@ -216,9 +212,8 @@ class PagingWorldTest {
             agent.start();
         }
         world.run(2 * settlingSeconds());
-        // After a failed request, an agent repeats its resolution without knowing that the blind one has reopened the
-        // alert.
-        int blindRepeats = blind
+        // After a failed request, an agent repeats its resolution without knowing that the alert was reopened.
+        int blindRepeats = blind && world.hasPoorLinksToAlertmanager()
                 ? Math.min(failuresBeside(agent) - earlierFailures, RESOLUTION_REPEATS * (world.agents.size() - 1))
                 : 0;
         for (String cluster : world.clusters) {

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.notify.ModelLink.Latency;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import io.quorumwatch.notify.Transport.Destination;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -221,22 +226,51 @@ class ReturningAgentTest {
     }
 
     @Test
-    void aPageWaitsAtMostTwoSecondsForALookup() {
+    void aPageWaitsForALookupAtMostAsLongAsForAnyRequest() {
         page();
         world.recover("kv");
         world.advance(20);
         AtomicInteger lookups = new AtomicInteger();
         world.agent().link.latency =
-                () -> new Latency(0, lookups.getAndIncrement() == 0 ? 9_000 : ModelLink.USUAL_MILLIS);
+                () -> new Latency(0, lookups.getAndIncrement() == 0 ? 60_000 : ModelLink.USUAL_MILLIS);
         while (lookups.get() == 0) {
             world.advance(1);
         }
         alertmanager.skipNews();
 
         world.fire("kv", Trouble.OUTAGE);
-        world.advance(3);
+        world.advance(11);
 
         assertThat(alertmanager.news()).contains("kv page");
+    }
+
+    @Test
+    void aSlowAlertmanagerGetsNoRepeatedEndOfAnotherAgentsPage() {
+        page();
+        JsonObject shared = alertmanager.last().json().copy();
+        world.agent().link.latency = () -> new Latency(0, 3_000);
+        world.recover("kv");
+        world.advance(20);
+        assertThat(alertmanager.open()).isEmpty();
+        alertmanager.skipNews();
+
+        for (int minute = 0; minute < 6; minute++) {
+            world.advance(5);
+            sendAsAnotherAgent(shared);
+            world.advance(55);
+        }
+
+        assertThat(alertmanager.news()).containsOnly("kv page");
+    }
+
+    private void sendAsAnotherAgent(JsonObject alert) {
+        Instant now = world.time.wall();
+        Receiver receiver = ReceiverFactory.create("peer", alertmanager.config());
+        String body = JsonArray.of(alert.copy().put("endsAt", now.plus(Duration.ofMinutes(4))))
+                .encode();
+        Destination destination =
+                new Destination(receiver, URI.create(receiver.config().url()), "");
+        assertThat(alertmanager.post(destination, body, now, false).succeeded()).isTrue();
     }
 
     @Test

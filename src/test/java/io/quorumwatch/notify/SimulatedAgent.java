@@ -208,8 +208,8 @@ final class SimulatedAgent
     }
 
     @Override
-    public Future<String> get(Destination destination, String parameter, int maxBytes, Duration timeout) {
-        return link.listAlerts(destination, timeout);
+    public Future<String> get(Destination destination, String parameter, int maxBytes) {
+        return link.listAlerts(destination);
     }
 
     @Override

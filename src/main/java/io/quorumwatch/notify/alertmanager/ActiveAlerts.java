@@ -9,7 +9,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
@@ -24,9 +23,6 @@ record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
     /** Enough for several hundred alerts. */
     private static final int MAX_BYTES = 2 << 20;
 
-    /** A page that comes during the lookup waits for it. */
-    private static final Duration TIMEOUT = Duration.ofSeconds(2);
-
     private static final Logger logger = LoggerFactory.getLogger(ActiveAlerts.class);
 
     private static final String FILTER =
@@ -35,7 +31,7 @@ record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
     /** Fails unless Alertmanager responds with the whole list. */
     static Future<ActiveAlerts> read(Transport transport, Destination destination) {
         return transport
-                .get(destination, FILTER, MAX_BYTES, TIMEOUT)
+                .get(destination, FILTER, MAX_BYTES)
                 .onFailure(failure -> logger.atInfo()
                         .addKeyValue("receiver", destination.receiver().server())
                         .addKeyValue("error", failure.getMessage())
