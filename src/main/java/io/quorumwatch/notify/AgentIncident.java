@@ -15,9 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -63,6 +66,13 @@ final class AgentIncident {
 
     private final String agent;
     private final SortedMap<Topic, Failure> failures = new TreeMap<>();
+
+    /** The receivers of this alert that have rejected a message, and have accepted none since. While there is one, its end is no recovery. */
+    private final Set<String> rejecting = new HashSet<>();
+
+    /** When each receiver of this alert last lacked a page. */
+    private final Map<String, Instant> missedPageAt = new HashMap<>();
+
     private @Nullable Instant incompleteSince;
     private @Nullable Incident open;
     private Instant evaluatedAt = Instant.MIN;
@@ -85,11 +95,49 @@ final class AgentIncident {
         return Map.of(ClusterConfig.AGENT, agent);
     }
 
-    /** It is a page once the receiver has missed one, because then nobody may know of an outage. */
+    void setRejecting(String receiver, boolean rejects) {
+        if (rejects) {
+            rejecting.add(receiver);
+        } else {
+            rejecting.remove(receiver);
+        }
+    }
+
+    /** Continues the alert of an earlier run. It does not say how its receivers failed, so each may still reject messages. */
+    void restore(Incident earlier) {
+        earlier.conditions().stream()
+                .filter(AgentIncident::isReceiverFailure)
+                .flatMap(each -> Stream.ofNullable(each.subject()))
+                .forEach(rejecting::add);
+    }
+
+    /** Ends the alert of an earlier run that this one has not reopened, and returns its resolution. */
+    @Nullable
+    Resolution endRestored() {
+        Resolution resolution = resolution(rejecting);
+        if (open == null) {
+            rejecting.clear();
+        }
+        return resolution;
+    }
+
+    static boolean isReceiverFailure(IncidentCondition condition) {
+        return condition.condition().equals(Condition.NOTIFIER_FAILING.key());
+    }
+
+    /**
+     * It is a page once the receiver has missed one, because then nobody may know of an outage. A rejection can last for weeks, so it becomes
+     * a warning again. That waits for the recovery period, or each relapse of the outage would page.
+     */
     void receiverFails(String receiver, String error, boolean missesPage, Instant now) {
+        if (missesPage) {
+            missedPageAt.put(receiver, now);
+        }
         Failure before = failures.get(new Topic(Condition.NOTIFIER_FAILING.key(), receiver));
-        boolean pages =
-                missesPage || (before != null && before.condition().severity().pages());
+        boolean paged = before != null && before.condition().severity().pages();
+        boolean lowered =
+                rejecting.contains(receiver) && isRecoveryPeriodOver(missedPageAt.getOrDefault(receiver, now), now);
+        boolean pages = missesPage || (paged && !lowered);
         fails(Condition.NOTIFIER_FAILING.key(), receiver, pages ? Severity.PAGE : Severity.WARNING, error, now);
     }
 
@@ -154,12 +202,10 @@ final class AgentIncident {
     @Nullable
     Incident evaluate(Instant now) {
         evaluatedAt = now;
-        failures.values()
-                .removeIf(each -> Duration.between(each.lastSeen(), now).abs().compareTo(RECOVERY_PERIOD) >= 0);
+        failures.values().removeIf(each -> isRecoveryPeriodOver(each.lastSeen(), now));
         Incident before = open;
         if (failures.isEmpty()) {
-            open = null;
-            return before == null ? null : before.resolvedAs(Resolution.RECOVERED, now);
+            return before == null ? null : resolve(before, now);
         }
         open = incident(
                 before == null ? ClusterConfig.AGENT + "-" + agent + "-" + now.toEpochMilli() : before.id(),
@@ -167,6 +213,23 @@ final class AgentIncident {
                 now,
                 failures.values());
         return before != null && before.conditions().equals(open.conditions()) ? null : open;
+    }
+
+    private static boolean isRecoveryPeriodOver(Instant since, Instant now) {
+        return Duration.between(since, now).abs().compareTo(RECOVERY_PERIOD) >= 0;
+    }
+
+    private Incident resolve(Incident incident, Instant now) {
+        Incident resolved = incident.resolvedAs(resolution(rejecting), now);
+        open = null;
+        rejecting.clear();
+        missedPageAt.clear();
+        return resolved;
+    }
+
+    /** Without a resolution, a message says only that the alert has ended. */
+    private static @Nullable Resolution resolution(Collection<String> stillRejecting) {
+        return stillRejecting.isEmpty() ? Resolution.RECOVERED : null;
     }
 
     /** Whether the latest evaluation saw this failure, which otherwise only waits for its recovery period. */
@@ -177,11 +240,16 @@ final class AgentIncident {
 
     /** Returns the incident as one receiver sees it, which is without its own failure. */
     Incident seenBy(String receiver, Incident incident) {
+        if (incident.resolved()) {
+            return incident;
+        }
+        List<String> othersRejecting =
+                rejecting.stream().filter(each -> !each.equals(receiver)).toList();
         List<Failure> others = failures.values().stream()
                 .filter(each -> !each.condition().topic().equals(new Topic(Condition.NOTIFIER_FAILING.key(), receiver)))
                 .toList();
         return others.isEmpty()
-                ? incident.resolvedAs(Resolution.RECOVERED, incident.at())
+                ? incident.resolvedAs(resolution(othersRejecting), incident.at())
                 : incident(incident.id(), incident.openedAt(), incident.at(), others);
     }
 

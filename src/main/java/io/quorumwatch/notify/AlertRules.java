@@ -9,6 +9,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.config.ClusterConfig;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -56,7 +57,7 @@ public record AlertRules(
             return firing(previous, content(severity, conditions), open == null);
         }
         if (incident.resolved()) {
-            Resolution resolution = Objects.requireNonNullElse(incident.resolution(), Resolution.RECOVERED);
+            Resolution resolution = resolution();
             boolean same = incident.id().equals(previous.content().id());
             return same
                     ? previous.resolve(
@@ -70,6 +71,13 @@ public record AlertRules(
         return channel.outage() || incident.conditions().stream().anyMatch(IncidentCondition::firing)
                 ? previous.resolve(incident.at(), null, previous.content().causes())
                 : previous;
+    }
+
+    /** Only the agent's own incident ends without a resolution on purpose. */
+    private @Nullable Resolution resolution() {
+        return incident.watched().equals(ClusterConfig.AGENT)
+                ? incident.resolution()
+                : Objects.requireNonNullElse(incident.resolution(), Resolution.RECOVERED);
     }
 
     /** Returns the alert that another agent has opened with this severity, as far as the incident shows it. */

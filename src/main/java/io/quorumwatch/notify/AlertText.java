@@ -226,7 +226,15 @@ public final class AlertText {
         if (content.conditions().isEmpty()) {
             return "The agent has no complete record of earlier notifications. Any alert for this cluster is resolved.";
         }
-        return content.resolution() == null ? "The incident is still open with other conditions." : "";
+        if (content.resolution() != null) {
+            return "";
+        }
+        if (!content.watched().equals(ClusterConfig.AGENT)) {
+            return "The incident is still open with other conditions.";
+        }
+        return content.conditions().stream().anyMatch(AgentIncident::isReceiverFailure)
+                ? "Notification delivery may still be failing."
+                : "The agent may still have another failure.";
     }
 
     public static @Nullable IncidentCondition first(Alert alert) {

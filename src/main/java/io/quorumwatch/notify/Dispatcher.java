@@ -7,7 +7,6 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.AlertLabels;
@@ -89,7 +88,7 @@ final class Dispatcher {
         this.baseUrl = baseUrl;
         agent = new AgentIncident(agentName);
         shared = new DeliveryContext(agentName, gate, store, health, this::context, clock);
-        receivers = new Receivers(agentName, transport, shared, timers, listener);
+        receivers = new Receivers(agentName, agent, transport, shared, timers, listener);
         waiting = new WaitingMessages(shared, open);
         shared.useConfirmedFailures(this::isFailureConfirmed);
     }
@@ -156,6 +155,9 @@ final class Dispatcher {
                 open.restore(alert.content().id(), alert.alias());
                 unconfirmed.put(alert.alias(), alert.cluster());
             }
+            if (!alert.resolved() && alert.cluster().equals(ClusterConfig.AGENT)) {
+                agent.restore(alert.content());
+            }
         }
     }
 
@@ -200,7 +202,7 @@ final class Dispatcher {
         }
         Instant now = now();
         absences.expire(now);
-        receivers.check(agent, health, now);
+        receivers.check(health, now);
         agent.journal(health.journalError(), now);
         agent.damagedState(health.damagedState(), now);
         agent.memberLimit(health.membersBeyondLimit(), now);
@@ -227,9 +229,8 @@ final class Dispatcher {
 
     private boolean isFailureConfirmed(Receiver notified, IncidentCondition failure) {
         String subject = failure.subject();
-        boolean ofReceiver = failure.condition().equals(Condition.NOTIFIER_FAILING.key());
         return agent.isPresent(failure)
-                && (!ofReceiver
+                && (!AgentIncident.isReceiverFailure(failure)
                         || subject == null
                         || receivers.isFailureConfirmed(
                                 notified, subject, failure.severity().pages()));
@@ -271,7 +272,8 @@ final class Dispatcher {
         if (own ? watching.compareTo(AGENT_REEVALUATION) < 0 : !removed && !hasRecovered(cluster)) {
             return false;
         }
-        Incident none = noIncident(cluster, now(), removed ? Resolution.REMOVED : Resolution.RECOVERED);
+        Resolution ofCluster = removed ? Resolution.REMOVED : Resolution.RECOVERED;
+        Incident none = noIncident(cluster, now(), own ? agent.endRestored() : ofCluster);
         if (own && incomplete && alias.equals(agent.alias())) {
             receivers.forEach((receiver, sender) ->
                     sender.reconciler().assumeOpen(none, context(alias, cluster), List.of(Channel.ON_CALL)));
@@ -327,7 +329,7 @@ final class Dispatcher {
     }
 
     /** Says that the cluster has no open incident, for alerts whose own incident is no longer known. */
-    private static Incident noIncident(String cluster, Instant at, Resolution resolution) {
+    private static Incident noIncident(String cluster, Instant at, @Nullable Resolution resolution) {
         List<String> none = List.of();
         String evidence = "the agent has no complete record of what it sent before it restarted";
         return new Incident(

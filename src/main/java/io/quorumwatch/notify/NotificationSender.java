@@ -51,6 +51,7 @@ final class NotificationSender {
     private final DeliveryContext shared;
     private final Listener listener;
     private final Alarm pause;
+    private final LastRejection lastRejection = new LastRejection();
 
     private Duration backoff = MIN_BACKOFF;
     private String fingerprint = "";
@@ -59,7 +60,6 @@ final class NotificationSender {
     /** Outlasts a revision of the rejected message, which is no sign that the receiver has recovered. */
     private @Nullable String heldRejection;
 
-    private @Nullable String lastRejection;
     private int consecutiveFailures;
     private long probeAtNanos;
     private Future<?> inFlight = Future.succeededFuture();
@@ -103,20 +103,21 @@ final class NotificationSender {
     /** Returns why the receiver is failing, or null. */
     @Nullable
     String failure() {
-        if (failure != null) {
-            return failure;
-        }
+        return failure != null ? failure : pendingRejection();
+    }
+
+    /** Returns why the receiver has rejected a cluster's message that it still lacks, or null. */
+    @Nullable
+    String pendingRejection() {
         return heldRejection != null && outbox.isBehind() ? heldRejection : outbox.rejection();
     }
 
     /** Whether the receiver is rejecting a message, or fails for a reason that the other one does not share. */
     boolean failsUnlike(NotificationSender other) {
-        return heldRejection != null || lastRejection != null || attempts.failsUnlike(other.attempts);
+        return heldRejection != null || lastRejection.error() != null || attempts.failsUnlike(other.attempts);
     }
 
-    /** Returns why the receiver last rejected a message, or null if it has accepted one or was reloaded since. */
-    @Nullable
-    String lastRejection() {
+    LastRejection lastRejection() {
         return lastRejection;
     }
 
@@ -137,7 +138,7 @@ final class NotificationSender {
         }
         probeAtNanos = 0;
         heldRejection = null;
-        lastRejection = null;
+        lastRejection.clear();
     }
 
     /** Stops sending. Completes when the outcome of the request in flight has been recorded. */
@@ -203,6 +204,7 @@ final class NotificationSender {
             return false;
         }
         fingerprint = current;
+        lastRejection.clear();
         protocol.useDestination(destination);
         table().useDestination(current, shared.clock().wall());
         return true;
@@ -250,10 +252,8 @@ final class NotificationSender {
         recordMessages(notification, error);
         if (error == null) {
             protocol.delivered(notification, posted.result(), Duration.ofNanos(shared.nanos() - beganNanos));
-            lastRejection = null;
-        } else if (error instanceof DeliveryFailure rejected && rejected.scope() == Scope.REJECTED) {
-            lastRejection = rejected.getMessage();
         }
+        lastRejection.record(notification, error);
         // A backoff before the overtaking message would let a receiver recover in between, and so lose the resolution.
         boolean overtaken = error instanceof DeliveryFailure failed
                 && protocol.failed(notification, failed.scope(), String.valueOf(failed.getMessage()));

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class Receivers {
 
     private final String agent;
+    private final AgentIncident incident;
     private final Transport transport;
     private final DeliveryContext shared;
     private final Timers timers;
@@ -35,8 +36,15 @@ final class Receivers {
     private @Nullable Heartbeat heartbeat;
     private SortedMap<String, String> reported = new TreeMap<>();
 
-    Receivers(String agent, Transport transport, DeliveryContext shared, Timers timers, DeliveryListener listener) {
+    Receivers(
+            String agent,
+            AgentIncident incident,
+            Transport transport,
+            DeliveryContext shared,
+            Timers timers,
+            DeliveryListener listener) {
         this.agent = agent;
+        this.incident = incident;
         this.transport = transport;
         this.shared = shared;
         this.timers = timers;
@@ -125,26 +133,55 @@ final class Receivers {
     }
 
     /** Reports the failing receivers to the agent's incident, and calls the heartbeat URL unless alerts may be reaching nobody. */
-    void check(AgentIncident incident, AgentHealth health, Instant now) {
-        senders.forEach((receiver, sender) -> {
-            String failure = failure(receiver, sender);
-            if (failure != null && isCovered(receiver)) {
-                incident.coveredReceiverFails(name(receiver), failure, now);
-            } else if (failure != null) {
-                incident.receiverFails(name(receiver), failure, sender.outbox().missesPage(), now);
-            }
-        });
+    void check(AgentHealth health, Instant now) {
+        senders.forEach((receiver, sender) -> report(receiver, sender, now));
         if (heartbeat != null) {
             String failure = heartbeat.failure();
             if (failure != null) {
                 incident.receiverFails(Heartbeat.NAME, failure, false, now);
             }
             heartbeat.tick(() -> shared.gate().isCurrent()
-                    && senders.entrySet().stream()
-                            .allMatch(each -> each.getValue().failure() == null || isCovered(each.getKey()))
+                    && senders.entrySet().stream().noneMatch(each -> stopsHeartbeat(each.getKey(), each.getValue()))
                     && health.isMonitoring());
         }
         reportFailures();
+    }
+
+    /**
+     * A rejection is reported once a cluster's message is missing, or if the receiver is covered. It then stays reported between incidents,
+     * so that a wrong key or a dead mailbox warns once and never seems to recover.
+     */
+    private void report(Receiver receiver, NotificationSender sender, Instant now) {
+        LastRejection rejection = sender.lastRejection();
+        if (rejection.error() != null && (sender.pendingRejection() != null || isCovered(receiver))) {
+            rejection.markReported();
+        }
+        String failure = rejection.isReported() ? failureOrRejection(sender) : sender.failure();
+        if (failure == null) {
+            return;
+        }
+
+        String name = name(receiver);
+        incident.setRejecting(name, rejection.isReported());
+        if (isCovered(receiver)) {
+            incident.coveredReceiverFails(name, failure, now);
+        } else {
+            incident.receiverFails(name, failure, sender.outbox().missesPage(), now);
+        }
+    }
+
+    /**
+     * After PagerDuty has rejected a page, the dead man's switch may be all that can wake a person. Any other rejection counts only while
+     * a message is missing: it may have been a proxy's, and a stopped heartbeat would hide a dead agent until the next message.
+     */
+    private boolean stopsHeartbeat(Receiver receiver, NotificationSender sender) {
+        return (receiver.role() == ReceiverRole.PAGER && sender.lastRejection().includesPage())
+                || (sender.failure() != null && !isCovered(receiver));
+    }
+
+    private static @Nullable String failureOrRejection(NotificationSender sender) {
+        String failure = sender.failure();
+        return failure == null ? sender.lastRejection().error() : failure;
     }
 
     /**
@@ -168,18 +205,9 @@ final class Receivers {
                 .anyMatch(each -> !pages || !coverage.covers(each, mayWork));
     }
 
-    /** A dead mailbox or a revoked chat URL keeps failing between incidents, so that it warns once and not with each of them. */
-    private @Nullable String failure(Receiver receiver, NotificationSender sender) {
-        String failure = sender.failure();
-        return failure == null && sender.lastRejection() != null && isCovered(receiver)
-                ? sender.lastRejection()
-                : failure;
-    }
-
     private boolean isCovered(Receiver receiver) {
         List<Receiver> working = senders.entrySet().stream()
-                .filter(each ->
-                        each.getValue().failure() == null && each.getValue().lastRejection() == null)
+                .filter(each -> failureOrRejection(each.getValue()) == null)
                 .map(Map.Entry::getKey)
                 .toList();
         return coverage.covers(receiver, working);
@@ -203,6 +231,9 @@ final class Receivers {
         if (name != null && outcome != Outcome.PROBED) {
             listener.attempted(name, outcome == Outcome.DELIVERED);
         }
+        if (name != null && outcome == Outcome.DELIVERED) {
+            incident.setRejecting(name, false);
+        }
         reportFailures();
     }
 
@@ -215,10 +246,8 @@ final class Receivers {
     /** A receiver that has rejected a message counts until it accepts one, even while there is nothing to send. */
     private void reportFailures() {
         SortedMap<String, String> reasons = new TreeMap<>();
-        senders.forEach((receiver, sender) -> {
-            String failure = sender.failure();
-            reasons.compute(name(receiver), (name, none) -> failure == null ? sender.lastRejection() : failure);
-        });
+        senders.forEach(
+                (receiver, sender) -> reasons.compute(name(receiver), (name, none) -> failureOrRejection(sender)));
         if (heartbeat != null && heartbeat.failure() != null) {
             reasons.put(Heartbeat.NAME, heartbeat.failure());
         }

@@ -80,6 +80,10 @@ final class ModelReceiver {
 
     boolean refusedResolutions;
 
+    /** A routing key that gets status 400. */
+    @Nullable
+    String refusedKey;
+
     /** Whether a proxy in front of it admits only POST. */
     boolean refusesGet;
 
@@ -174,6 +178,9 @@ final class ModelReceiver {
         }
         if (mode == Mode.UNAVAILABLE || mode == Mode.REVOKED) {
             return failure(destination, mode == Mode.REVOKED ? 404 : 503);
+        }
+        if (destination.secret().equals(refusedKey)) {
+            return failure(destination, 400);
         }
         List<Message> parsed = kind == Kind.ALERTMANAGER
                 ? new JsonArray(body)

@@ -1,0 +1,55 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.notify.DeliveryFailure.Scope;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A receiver's latest rejection, which outlasts the rejected message. It ends when the receiver accepts a message, gets another URL or key,
+ * or is reloaded. A probe cannot end it, because a probe only connects.
+ */
+final class LastRejection {
+
+    private @Nullable String error;
+    private boolean includesPage;
+    private boolean reported;
+
+    /** Records the outcome of a request. One to a replaced URL or key says nothing about the present one. */
+    void record(Notification notification, @Nullable Throwable failure) {
+        if (notification.retiredDestination() != null) {
+            return;
+        }
+        if (failure == null) {
+            clear();
+        } else if (failure instanceof DeliveryFailure rejected && rejected.scope() == Scope.REJECTED) {
+            error = rejected.getMessage();
+            includesPage |= notification.alerts().values().stream()
+                    .anyMatch(alert -> !alert.resolved() && alert.severity().pages());
+        }
+    }
+
+    void clear() {
+        error = null;
+        includesPage = false;
+        reported = false;
+    }
+
+    /** Returns why the receiver rejected the message, or null if there is no rejection. */
+    @Nullable
+    String error() {
+        return error;
+    }
+
+    /** Whether a page was among the messages that the receiver has rejected in a row. */
+    boolean includesPage() {
+        return includesPage;
+    }
+
+    /** Records that the agent's alert reports this rejection. */
+    void markReported() {
+        reported = true;
+    }
+
+    boolean isReported() {
+        return reported;
+    }
+}
