@@ -15,6 +15,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.notify.TestNotification;
+import io.quorumwatch.notify.TestNotification.Exclusion;
 import io.quorumwatch.notify.TestNotification.Result;
 import io.quorumwatch.notify.TestNotification.Skipped;
 import io.quorumwatch.profile.Profiles;
@@ -36,7 +37,7 @@ import picocli.CommandLine.Option;
         exitCodeList = {ExitCode.OK_HELP, NotifyCommand.FAILED_HELP, ExitCode.USAGE_HELP})
 final class NotifyCommand extends CommandGroup {
 
-    static final String FAILED_HELP = "1:A receiver failed, or none is configured or matches the cluster";
+    static final String FAILED_HELP = "1:A receiver failed, or none is configured, or all were skipped";
 
     private final Console console;
 
@@ -55,7 +56,8 @@ final class NotifyCommand extends CommandGroup {
                             names = "--cluster",
                             paramLabel = "NAME",
                             description =
-                                    "Notify only the receivers whose match selects this cluster, and add its labels")
+                                    "Notify only the receivers whose match selects this cluster, and add its labels."
+                                            + " With --severity page, also obey min-severity")
                     @Nullable
                     String cluster,
             @Option(
@@ -85,7 +87,10 @@ final class NotifyCommand extends CommandGroup {
             skipped.forEach(each -> printSkipped(each, format));
             if (notification.skipsAll(config.notification())) {
                 throw CommandFailure.failed(
-                        "no receiver matches the cluster " + cluster + ", so its on-call alerts reach nobody");
+                        skipped.stream().allMatch(each -> each.by() == Exclusion.MATCH)
+                                ? "no receiver matches the cluster " + cluster + ", so its on-call alerts reach nobody"
+                                : "no receiver takes a page of the cluster " + cluster
+                                        + ", so its outages reach nobody");
             }
             return results.stream().allMatch(result -> result.error() == null) ? ExitCode.OK : ExitCode.FAILED;
         } finally {
@@ -121,12 +126,15 @@ final class NotifyCommand extends CommandGroup {
                     .write(JsonLines.line(skipped.kind().key())
                             .put("receiver", skipped.receiver())
                             .put("ok", true)
-                            .put("skipped", true));
+                            .put("skipped", true)
+                            .put("skipped_by", skipped.by().key()));
         } else {
             console.out()
                     .printf(
-                            "%-12s  %s  skipped: its match excludes the alert%n",
-                            skipped.kind().key(), skipped.receiver());
+                            "%-12s  %s  skipped: its %s excludes the alert%n",
+                            skipped.kind().key(),
+                            skipped.receiver(),
+                            skipped.by().key());
         }
     }
 

@@ -35,10 +35,14 @@ record EndpointSetting(URI url, @Nullable Path urlFile, Access access) {
 
     /** Like {@link #require}, for a service with a well-known URL. */
     static @Nullable EndpointSetting withDefault(Section keys, FilePaths files, URI url) {
-        if (keys.find("url") != null || keys.find("url-file") != null) {
+        if (hasUrl(keys)) {
             return require(keys, files, url.getPath(), "a URL");
         }
         return new EndpointSetting(url, null, access(keys, files, null));
+    }
+
+    static boolean hasUrl(Section keys) {
+        return keys.find("url") != null || keys.find("url-file") != null;
     }
 
     /** Alertmanager nests the client settings under {@code http_config}; Prometheus does not. */

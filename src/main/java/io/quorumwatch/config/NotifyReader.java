@@ -133,7 +133,7 @@ final class NotifyReader {
             return receiver(kind, EndpointSetting.ofUrl(item, defaultPath(kind)), null, null, ReceiverMatch.ALL, false);
         }
         String key = SecretSetting.text(item);
-        if (key != null && !key.matches("[A-Za-z0-9]{32}")) {
+        if (key != null && !RoutingKey.isIntegrationKey(key)) {
             SecretSetting.refuse(item, "an integration key of 32 characters, or {routing-key-file: FILE}");
         }
         return key == null ? null : ReceiverConfig.of(kind, PAGERDUTY_URL.toString(), new Secret.Inline(key));

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +41,25 @@ public final class TestNotification {
     public record Result(
             Kind kind, String receiver, @Nullable String error, boolean confirms, Duration clockOffset) {}
 
-    /** A receiver whose {@code match} excludes the cluster. */
-    public record Skipped(Kind kind, String receiver) {}
+    /** The setting that keeps a cluster's test from a receiver. */
+    public enum Exclusion {
+        MATCH("match"),
+        MIN_SEVERITY("min-severity");
+
+        private final String key;
+
+        Exclusion(String key) {
+            this.key = key;
+        }
+
+        /** Returns its key in the configuration. */
+        public String key() {
+            return key;
+        }
+    }
+
+    /** A receiver that would not get the cluster's alert. */
+    public record Skipped(Kind kind, String receiver, Exclusion by) {}
 
     private final @Nullable ClusterConfig routedAs;
     private final ClusterContext context;
@@ -49,7 +67,7 @@ public final class TestNotification {
     private final String agentId;
     private final AgentClock clock;
 
-    /** With a cluster, it has that cluster's labels, and reaches only the receivers of its on-call alerts. */
+    /** With a cluster, it has that cluster's labels, and reaches only the receivers of its on-call alerts. A page then obeys {@code min-severity} too. */
     public TestNotification(String agentId, Severity severity, @Nullable ClusterConfig cluster, AgentClock clock) {
         routedAs = cluster;
         Map<String, String> labels =
@@ -83,8 +101,8 @@ public final class TestNotification {
     /** Returns the receivers that {@link #send} leaves out. */
     public List<Skipped> skipped(NotifySettings settings) {
         return ReceiverNames.of(settings).entrySet().stream()
-                .filter(each -> !reaches(each.getKey(), settings))
-                .map(each -> new Skipped(each.getKey().kind(), each.getValue()))
+                .flatMap(each -> exclusion(each.getKey(), settings).stream()
+                        .map(by -> new Skipped(each.getKey().kind(), each.getValue(), by)))
                 .toList();
     }
 
@@ -95,13 +113,24 @@ public final class TestNotification {
     }
 
     private boolean reaches(Receiver receiver, NotifySettings settings) {
-        ClusterConfig cluster = routedAs;
-        return cluster == null
-                || receiver.routes(
-                        cluster.name(), settings.labels().with(cluster.options().labels()), Audience.ON_CALL);
+        return exclusion(receiver, settings).isEmpty();
     }
 
-    /** Tries every matching receiver and the heartbeat once, in parallel and regardless of its minimum severity. */
+    /** A test below a page ignores {@code min-severity}, so that it still reaches PagerDuty. */
+    private Optional<Exclusion> exclusion(Receiver receiver, NotifySettings settings) {
+        ClusterConfig cluster = routedAs;
+        if (cluster == null) {
+            return Optional.empty();
+        }
+        if (!receiver.routes(
+                cluster.name(), settings.labels().with(cluster.options().labels()), Audience.ON_CALL)) {
+            return Optional.of(Exclusion.MATCH);
+        }
+        boolean tooLow = alert.severity().pages() && alert.severity().compareTo(receiver.minSeverity()) < 0;
+        return tooLow ? Optional.of(Exclusion.MIN_SEVERITY) : Optional.empty();
+    }
+
+    /** Tries the heartbeat and every receiver that is not {@link #skipped}, once and in parallel. */
     public Future<List<Result>> send(Vertx vertx, NotifySettings settings) {
         return OnContext.run(vertx.getOrCreateContext(), () -> {
             ReceiverClient client = new ReceiverClient(vertx, clock);

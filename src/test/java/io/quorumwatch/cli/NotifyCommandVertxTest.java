@@ -34,6 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Follows the client settings from the configuration file to the wire. */
 @Tag("slow")
@@ -131,7 +132,7 @@ class NotifyCommandVertxTest {
         String others =
                 "{url: 'http://MOCK/web', match: {labels: {team: web}}}, {url: 'http://MOCK/security', match: {audience: security}}";
         String receivers = "labels: {site: eu}, webhooks: [" + others
-                + ", {url: 'http://MOCK/name', match: {cluster: kv}, min-severity: critical},"
+                + ", {url: 'http://MOCK/name', match: {cluster: kv}, min-severity: page},"
                 + " {url: 'http://MOCK/labels', match: {labels: {team: storage, site: eu}}}]";
 
         Ended ended = run("notify test --cluster kv --severity page", receivers);
@@ -152,6 +153,43 @@ class NotifyCommandVertxTest {
 
         assertDelivers(receivers);
         assertThat(mock.requests()).extracting(MockReceiver.Request::uri).contains("/web");
+    }
+
+    @Test
+    void aClustersPageObeysMinSeverityAndNamesTheSettingThatSkips() throws IOException {
+        String critical = "pagerduty: {url: 'http://MOCK', min-severity: critical, routing-key: "
+                + MockReceiver.ROUTING_KEY + "}";
+        String command = "notify test --cluster kv --severity page";
+
+        Ended beside =
+                run(command, critical + ", slack: 'http://MOCK/slack', webhooks: {url: MOCK, match: {cluster: web}}");
+        assertThat(beside.code()).isZero();
+        assertThat(beside.outLines())
+                .anyMatch(line -> line.matches("pagerduty .* skipped: its min-severity excludes the alert"))
+                .anyMatch(line -> line.matches("webhook .* skipped: its match excludes the alert"));
+
+        Ended alone = run(command + " --format json", critical);
+        assertThat(alone.code()).isEqualTo(1);
+        assertThat(alone.out()).contains("\"skipped_by\":\"min-severity\"");
+        assertThat(mock.requests()).extracting(MockReceiver.Request::uri).containsOnly("/slack");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--cluster kv",
+                "--cluster kv --severity warning",
+                "--cluster kv --severity critical",
+                "--severity page"
+            })
+    void everyOtherTestReachesAPagerThatTakesOnlyCriticalAlerts(String options) throws IOException {
+        Ended ended = run(
+                "notify test " + options,
+                "pagerduty: {url: 'http://MOCK', min-severity: critical, routing-key: " + MockReceiver.ROUTING_KEY
+                        + "}");
+
+        assertThat(ended.code()).isZero();
+        assertThat(mock.requests()).extracting(MockReceiver.Request::uri).containsOnly("/v2/enqueue");
     }
 
     @Test

@@ -62,7 +62,13 @@ final class ConfigJson implements ConfigReport {
         agent.put(
                 "receivers",
                 config.notification().receivers().stream()
-                        .map(each -> Map.of("kind", each.kind().key(), "url", Urls.redact(each.url())))
+                        .map(each -> Map.of(
+                                "kind",
+                                each.kind().key(),
+                                "url",
+                                Urls.redact(each.url()),
+                                "min_severity",
+                                each.minSeverity()))
                         .toList());
         agent.put("labels", config.notification().labels().with(Map.of()));
         agent.put("severity_labels", config.notification().labels().severities());

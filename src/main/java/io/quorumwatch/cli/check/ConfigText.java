@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code check} found, for people. */
@@ -46,11 +45,13 @@ record ConfigText(PrintWriter out, ConfigVocabulary vocabulary) implements Confi
                     config.http().healthListen());
         }
         List<ReceiverConfig> receivers = config.notification().receivers();
-        out.printf(
-                "  notify    %s%n",
-                receivers.isEmpty()
-                        ? "none"
-                        : receivers.stream().map(ReceiverConfig::toString).collect(Collectors.joining(", ")));
+        if (receivers.isEmpty()) {
+            out.println("  notify    none");
+        }
+        for (ReceiverConfig each : receivers) {
+            boolean hasMinimum = each.kind() != ReceiverConfig.Kind.ALERTMANAGER;
+            out.printf("  notify    %s%s%n", each, hasMinimum ? ", min-severity " + each.minSeverity() : "");
+        }
         AlertLabels labels = config.notification().labels();
         labels.with(Map.of()).forEach((name, value) -> out.printf("  label     %s: %s%n", name, value));
         labels.severities().forEach((name, value) -> out.printf("  severity  %s has the label %s%n", name, value));

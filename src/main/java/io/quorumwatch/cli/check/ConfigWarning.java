@@ -38,6 +38,7 @@ public record ConfigWarning(String key, String reason, String text) {
     static List<ConfigWarning> of(AgentConfig config, Instant now) {
         List<ConfigWarning> warnings = new ArrayList<>(LiteralValues.warnings(config));
         warnings.addAll(RoutingWarnings.of(config));
+        warnings.addAll(PagerWarnings.of(config));
         warnings.addAll(TemplateWarnings.of(config));
         warnings.addAll(SignalWarnings.of(config));
         warnings.addAll(IntervalWarnings.of(config));

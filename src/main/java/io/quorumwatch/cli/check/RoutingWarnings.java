@@ -38,9 +38,8 @@ final class RoutingWarnings {
                         "no cluster matches " + receiver.match()));
             }
         }
-        List<ReceiverConfig> paged = receivers.stream()
-                .filter(each -> !each.minSeverity().equals(Severity.CRITICAL.word()))
-                .toList();
+        List<ReceiverConfig> paged =
+                receivers.stream().filter(RoutingWarnings::takesPages).toList();
         if (!receivers.isEmpty()
                 && paged.stream().noneMatch(each -> each.match().equals(ReceiverMatch.ALL))) {
             Profiles profiles = Profiles.load();
@@ -91,8 +90,11 @@ final class RoutingWarnings {
         return timing != null && timing.pageAfter() != null;
     }
 
-    private static boolean matches(
-            ReceiverConfig receiver, ClusterConfig cluster, Audience audience, AlertLabels labels) {
+    static boolean takesPages(ReceiverConfig receiver) {
+        return !receiver.minSeverity().equals(Severity.CRITICAL.word());
+    }
+
+    static boolean matches(ReceiverConfig receiver, ClusterConfig cluster, Audience audience, AlertLabels labels) {
         return receiver.match()
                 .matches(cluster.name(), labels.with(cluster.options().labels()), audience.word());
     }

@@ -41,7 +41,12 @@ class RoutingWarningsTest {
             {webhooks: {url: URL, match: {cluster: lab, audience: on-call}}}        | kv pages_reach_no_receiver
             {slack: {url: URL, match: {audience: security}}}                        | kv pages_reach_no_receiver, lab pages_reach_no_receiver
             {slack: {url: URL, min-severity: critical}}                             | kv pages_reach_no_receiver, lab pages_reach_no_receiver
-            {webhooks: URL, pagerduty: {routing-key: key, match: {cluster: vk}}}    | notify.pagerduty matches_nothing
+            {webhooks: URL, pagerduty: {routing-key: key, match: {cluster: vk}}}    | notify.pagerduty matches_nothing, notify.pagerduty no_pager_matches
+            {slack: URL, pagerduty: {routing-key: key}}                             |
+            {slack: URL, pagerduty: {routing-key: key, min-severity: critical}}     | notify.pagerduty no_pager_takes_pages
+            {slack: URL, pagerduty: {routing-key: key, match: {audience: security}}} | notify.pagerduty no_pager_matches
+            {alertmanagers: URL, pagerduty: {routing-key: key, min-severity: critical}} |
+            {pagerduty: [{routing-key: key, min-severity: critical}, {routing-key: other}]} |
             {labels: {site: eu}, slack: {url: URL, match: {labels: {site: eu}}}}    |
             {labels: {team: a}, slack: {url: URL, match: {labels: {team: a}}}}      | kv pages_reach_no_receiver
             {severity-labels: {page: critical, info: warning}}                      |
@@ -69,6 +74,20 @@ class RoutingWarningsTest {
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(advice)
                 .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void eachReasonNamesItsClustersAndWhoGetsTheirOutages() throws Exception {
+        AgentConfig config = load("{slack: {url: URL, match: {cluster: kv}},"
+                + " pagerduty: {routing-key: key, min-severity: critical, match: {labels: {team: storage}}}}");
+
+        assertThat(ConfigWarning.of(config, Instant.EPOCH))
+                .map(ConfigWarning::text)
+                .containsExactly(
+                        "no receiver gets its pages for on-call; check match and min-severity under notify",
+                        "because of match, outages of lab reach no receiver",
+                        "because of min-severity, outages of kv reach no pager, only "
+                                + config.notification().receivers().get(0));
     }
 
     @Test

@@ -51,9 +51,49 @@ class SilentMistakesTest {
         assertThat(plain.err()).contains(":6: notify.pagerduty").doesNotContain("SECRET");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SECRET", "<SECRET>", "/etc/quorumwatch/SECRET.key", "SECRET-789abcdef0123456789abcdef"})
+    void aKeyOfAnotherFormWarnsUnlessItIsForAnotherService(String key) throws IOException {
+        Files.writeString(directory.resolve("key"), key + "\n");
+        Files.writeString(directory.resolve("url"), "https://pager.test/\n");
+
+        for (String setting : new String[] {"routing-key: '" + key + "'", "routing-key-file: key"}) {
+            String yaml = CLUSTER + "notify:\n  pagerduty:\n  - " + setting;
+            Ended checked = check(yaml);
+
+            assertThat(checked.code()).isZero();
+            assertThat(checked.out())
+                    .containsOnlyOnce("line 7: the key is not 32 letters or digits")
+                    .doesNotContain("SECRET");
+            assertThat(check(yaml + "\n    url: https://pager.test/").out())
+                    .contains("is valid")
+                    .doesNotContain("line ");
+            assertThat(check(yaml + "\n    url-file: url").out())
+                    .contains("is valid")
+                    .doesNotContain("line ");
+        }
+        assertThat(check(CLUSTER + "notify:\n  pagerduty: '" + key + "'").err())
+                .contains("an integration key of 32 characters")
+                .doesNotContain("SECRET");
+    }
+
+    @Test
+    void aPagerForOnlyCriticalAlertsIsShownAndWarns() throws IOException {
+        Ended checked = check(CLUSTER + "notify: {slack: 'https://chat.test/SECRET', pagerduty: {routing-key: "
+                + "a".repeat(32) + ", min-severity: critical}}");
+
+        assertThat(checked.code()).isZero();
+        assertThat(checked.outLines())
+                .anyMatch(line -> line.matches("  notify +slack .*, min-severity info"))
+                .anyMatch(line -> line.matches("  notify +pagerduty .*, min-severity critical"));
+        assertThat(checked.out())
+                .containsOnlyOnce("because of min-severity, outages of kv reach no pager, only slack https://chat.test")
+                .doesNotContain("SECRET");
+    }
+
     @Test
     void aPaddedKeyAndAnExplicitlyEmptyListDoNotWarn() throws IOException {
-        Files.writeString(directory.resolve("key"), " R0123456789abcdef-123456789abcdef \r\n");
+        Files.writeString(directory.resolve("key"), " R123456789abcdef0123456789abcdef \r\n");
 
         assertThat(check(CLUSTER + "notify: {slack: [], pagerduty: {routing-key-file: key}}")
                         .out())
