@@ -19,10 +19,14 @@ final class DeliveryText {
 
     private DeliveryText() {}
 
-    /** The sections of {@code explain}, each after an empty line. */
-    static List<String> sections(JsonNode json) {
+    /**
+     * The sections of {@code explain}, each after an empty line.
+     *
+     * @param settled whether the JSON is that of a resolved incident for which nothing waits
+     */
+    static List<String> sections(JsonNode json, boolean settled) {
         JsonNode escaped = TerminalText.escape(json);
-        List<String> lines = new ArrayList<>(messages(escaped));
+        List<String> lines = new ArrayList<>(messages(escaped, settled));
         lines.addAll(waiting(escaped));
         if (escaped.hasNonNull("notifier")) {
             lines.add("");
@@ -32,16 +36,20 @@ final class DeliveryText {
         return lines;
     }
 
-    private static List<String> messages(JsonNode incident) {
+    private static List<String> messages(JsonNode incident, boolean settled) {
+        MessageOutcomes outcomes = MessageOutcomes.of(incident);
         List<String> lines = new ArrayList<>();
-        for (JsonNode event : incident.path("events")) {
-            String outcome = OUTCOMES.get(event.path("kind").asText());
-            if (outcome != null) {
-                lines.add("  " + event.path("at").asText() + "  " + outcome + "  "
-                        + event.path("subject").asText() + "  "
-                        + event.path("detail").asText());
-                addReason(lines, event);
+        for (JsonNode entry : outcomes.entries()) {
+            if (outcomes.isSupersededHold(entry)) {
+                continue;
             }
+            String detail = settled && outcomes.isFinalHold(entry)
+                    ? MessageOutcomes.status(entry) + ", not sent by this agent"
+                    : entry.path("detail").asText();
+            lines.add("  " + entry.path("at").asText() + "  "
+                    + OUTCOMES.get(entry.path("kind").asText()) + "  "
+                    + entry.path("subject").asText() + "  " + detail);
+            addReason(lines, entry);
         }
         if (!lines.isEmpty()) {
             lines.addAll(0, List.of("", "messages, oldest first"));
@@ -81,12 +89,25 @@ final class DeliveryText {
                 .filter(each -> each.path("watched").asText().equals(cluster) && each.hasNonNull("resolved_at"))
                 .limit(MAX_INCIDENTS)
                 .map(TerminalText::escape)
-                .map(each -> "  " + each.path("id").asText() + "  resolved at "
-                        + each.path("resolved_at").asText())
+                .flatMap(each -> listed(each).stream())
                 .collect(Collectors.toCollection(ArrayList::new));
         if (!lines.isEmpty()) {
             lines.addAll(0, List.of("", "latest incidents, newest first"));
             lines.add("For the messages of one, run: quorumwatch explain ID");
+        }
+        return lines;
+    }
+
+    private static List<String> listed(JsonNode incident) {
+        List<String> lines = new ArrayList<>();
+        lines.add("  " + incident.path("id").asText() + "  resolved at "
+                + incident.path("resolved_at").asText());
+        if (incident.hasNonNull("summary")) {
+            lines.add("      " + incident.path("summary").asText());
+        }
+        List<String> failed = MessageOutcomes.of(incident).receiversWithFailedPage();
+        if (!failed.isEmpty()) {
+            lines.add("      FAILED to page " + String.join(", ", failed));
         }
         return lines;
     }
@@ -104,7 +125,7 @@ final class DeliveryText {
     }
 
     private static void addReason(List<String> lines, JsonNode entry) {
-        if (entry.hasNonNull("reason")) {
+        if (entry.hasNonNull("reason") && !MessageOutcomes.hasObviousReason(entry)) {
             String sentence = entry.path("explanation").asText();
             lines.add("      " + entry.path("reason").asText() + (sentence.isEmpty() ? "" : ": " + sentence));
         }

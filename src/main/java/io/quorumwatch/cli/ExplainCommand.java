@@ -118,12 +118,23 @@ final class ExplainCommand implements Callable<Integer> {
     private void printAnswers(String heading, JsonNode details, JsonNode incidents) {
         console.out().println(heading);
         AnswerText.lines(details, Colour.ofProcess()).forEach(console.styledOut()::println);
-        DeliveryText.sections(details).forEach(console.out()::println);
+        DeliveryText.sections(details, false).forEach(console.out()::println);
         DeliveryText.latestIncidents(incidents, details.path("name").asText()).forEach(console.out()::println);
     }
 
     private static boolean open(JsonNode incident) {
         return incident.path("resolved_at").isNull();
+    }
+
+    /** Whether the incident is resolved and nothing waits. Only its cluster's JSON says so, and a removed cluster has none. */
+    private boolean isSettled(JsonNode incident) {
+        if (open(incident) || !incident.has("events")) {
+            return false;
+        }
+        AgentAddress.Reply cluster =
+                AnswerText.request(agent, incident.path("watched").asText());
+        return cluster.status() == 404
+                || (cluster.body().has("name") && cluster.body().path("waiting").isEmpty());
     }
 
     private static boolean named(JsonNode incident, String wanted) {
@@ -143,7 +154,7 @@ final class ExplainCommand implements Callable<Integer> {
             console.out().println(incident);
         } else {
             new IncidentText(console.styledOut(), Colour.ofProcess()).whole(TerminalText.escape(incident), allCauses);
-            DeliveryText.sections(incident).forEach(console.out()::println);
+            DeliveryText.sections(incident, isSettled(incident)).forEach(console.out()::println);
             RecoverCommand.suggestion(agent, incident).forEach(console.out()::println);
         }
     }

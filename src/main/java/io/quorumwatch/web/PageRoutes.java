@@ -37,6 +37,7 @@ final class PageRoutes implements RouteSet {
             "maintenance-dialog.js",
             "maintenance.js",
             "members.js",
+            "message-outcomes.js",
             "outages.js",
             "overview.js",
             "routes.js",

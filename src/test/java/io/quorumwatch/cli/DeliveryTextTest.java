@@ -7,11 +7,14 @@ import io.quorumwatch.cli.agent.FakeAgent;
 import io.quorumwatch.config.TestVocabulary;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What {@code explain} and {@code status} say of messages and of the agent's own failures. */
 class DeliveryTextTest {
+
+    private static final String RESOLVED_ID = "lab-20260430T080000.000Z";
 
     private static final String WAITING = """
             [{"receiver": "chat (slack)", "status": "Firing (warning)", "until": "2026-05-01T12:03:32.000Z",
@@ -41,13 +44,68 @@ class DeliveryTextTest {
                         "messages, oldest first",
                         "  T1  sent    chat (slack)  Firing (page)",
                         "  T3  FAILED  pager (pagerduty)  Firing (page): status 503\\u000A",
-                        "      page: It pages.",
                         "",
                         "waiting now",
                         "  chat (slack)  Firing (warning), until 2026-05-01T12:03:32.000Z",
                         "      absence-grace: It may be a restart.",
                         "  member-down on m1  Firing (warning)",
                         "      later");
+    }
+
+    @Test
+    void aResolvedIncidentGivesTheOutcomeOfEachHold() {
+        withResolved(
+                event("notification-held", "pager", "Firing (page), for now", "recovering"),
+                event("notification-held", "chat", "Updated (warning), for now", "improvement"),
+                event("notification-held", "mail", "Updated (warning), until 08:05:30 UTC", "improvement"),
+                event("notification-held", "hook", "Firing (page), for now", "recovering"),
+                event("notified", "chat", "Resolved", "resolved"),
+                event("notified", "hook", "Resolved", "resolved"));
+        agent.says("/api/v1/clusters/lab", 200, "{\"name\": \"lab\", \"waiting\": []}");
+
+        assertThat(cli.run("explain", RESOLVED_ID, "--url", agent.url()).outLines())
+                .endsWith(
+                        "messages, oldest first",
+                        "  T  held    pager  Firing (page), not sent by this agent",
+                        "      recovering",
+                        "  T  held    mail  Updated (warning), not sent by this agent",
+                        "      improvement",
+                        "  T  held    hook  Firing (page), for now",
+                        "      recovering",
+                        "  T  sent    chat  Resolved",
+                        "  T  sent    hook  Resolved");
+    }
+
+    @Test
+    void aHoldHasNoOutcomeWhileAMessageWaitsOrItsIncidentIsOpen() {
+        JsonObject hold = event("notification-held", "pager", "Firing (page), for now", "recovering");
+        withResolved(hold);
+        agent.says("/api/v1/clusters/lab", 200, "{\"name\": \"lab\", \"waiting\": " + WAITING + "}");
+        assertThat(cli.run("explain", RESOLVED_ID, "--url", agent.url()).out()).contains("Firing (page), for now");
+
+        withIncident(new JsonObject(AgentAnswers.OPEN).put("events", JsonArray.of(hold)));
+        assertThat(cli.run("explain", "acme", "--url", agent.url()).out()).contains("Firing (page), for now");
+    }
+
+    @Test
+    void theListHasEachSummaryAndMarksOnlyAFailedPageThatNoSentPageFollows() {
+        withResolved(
+                event("notified", "am (alertmanager)", "Firing (page)", "page"),
+                event("notification-failed", "am (alertmanager)", "Firing (page): status 503", "page"),
+                event("notified", "rejecting", "Firing (page)", "page"),
+                event("notification-failed", "rejecting", "Firing (page): status 400", "page"),
+                event("notification-failed", "retried", "Firing (page): status 503", "page"),
+                event("notification-failed", "warned", "Firing (warning): status 503 (page)", "warning"),
+                event("notification-failed", "late", "Updated (critical): status 503", "restored"),
+                event("notified", "retried", "Firing (page)", "page"),
+                event("notified", "late", "Resolved", "resolved"));
+        agent.says("/api/v1/clusters/lab", 200, "{\"name\": \"lab\", \"answers\": []}");
+
+        assertThat(cli.run("explain", "lab", "--url", agent.url()).outLines())
+                .containsSequence(
+                        "  " + RESOLVED_ID + "  resolved at 2026-04-30T08:05:00.000Z",
+                        "      lab has recovered.",
+                        "      FAILED to page rejecting, late");
     }
 
     @Test
@@ -89,6 +147,16 @@ class DeliveryTextTest {
         assertThat(cli.run("status", "lab", "--format=json", "--url", agent.url())
                         .out())
                 .doesNotContain("agent/", "waiting");
+    }
+
+    private static JsonObject event(String kind, String receiver, String detail, String reason) {
+        return JsonObject.of("at", "T", "kind", kind, "subject", receiver, "detail", detail, "reason", reason);
+    }
+
+    private void withResolved(JsonObject... events) {
+        withIncident(new JsonObject(AgentAnswers.OVER)
+                .put("summary", "lab has recovered.")
+                .put("events", new JsonArray(List.of(events))));
     }
 
     private void withIncident(JsonObject incident) {

@@ -2,12 +2,13 @@
 // Lists of open and resolved incidents.
 
 /** @import { ClusterBase, Incident, Page } from './types.js' */
-import { html } from './lit-html.js';
+import { html, nothing } from './lit-html.js';
 import { acknowledgedBadge } from './acknowledgement.js';
 import { request } from './api.js';
 import { duration } from './format.js';
+import { receiversWithFailedPage } from './message-outcomes.js';
 import { incidentUrl } from './routes.js';
-import { openBadge, table, time } from './widgets.js';
+import { badge, openBadge, table, time } from './widgets.js';
 
 /** @param {ClusterBase[]} clusters @returns {Promise<Page>} */
 export async function incidentListPage(clusters) {
@@ -24,12 +25,18 @@ export async function incidentListPage(clusters) {
 /** A removed cluster may be monitored again by now, which the message's title would deny. @param {Incident} incident */
 const titleOf = ({ watched, message, resolution }) => (resolution === 'removed' ? `Closed when ${watched} left the agent's configuration` : message.title);
 
+/** @param {Incident} incident */
+function failedPageBadge({ events = [] }) {
+  const receivers = receiversWithFailedPage(events);
+  return receivers.length ? html`<span title=${receivers.join(', ')}>${badge('bad', 'Page failed')}</span>` : nothing;
+}
+
 /** @param {string} title @param {Incident[]} incidents @param {number} now @param {ClusterBase[]} clusters those of the open incidents */
 export function incidentTable(title, incidents, now, clusters = []) {
   const rows = incidents.map((incident) => {
     const { id, watched, message, acknowledgement, opened_at: opened, resolved_at: resolved } = incident;
     return [
-      html`<a href=${incidentUrl(id)}><b>${titleOf(incident)}</b></a> ${acknowledgedBadge(acknowledgement)}
+      html`<a href=${incidentUrl(id)}><b>${titleOf(incident)}</b></a> ${acknowledgedBadge(acknowledgement)} ${failedPageBadge(incident)}
         <small class="line">${message.facts.join(' ')}</small>`,
       watched,
       openBadge(incident, clusters.find(({ name }) => name === watched)),

@@ -37,7 +37,7 @@ export async function incidentPage(clusters, id, writable) {
     render: (now) => html`
       ${newer ? notice('warning', html`This cluster has an open incident: <a href=${incidentUrl(newer.id)}>${newer.title}</a>`) : nothing}
       ${headline(incidentHeadline(incident, summary), now, footer(now))}
-      <div class="pair">${timeline(incident, now)} ${cluster && !resolvedAt ? topology(cluster, 'Current topology') : nothing}</div>
+      <div class="pair">${timeline(incident, summary, now)} ${cluster && !resolvedAt ? topology(cluster, 'Current topology') : nothing}</div>
       ${possibleCauses(incident, now)}
       ${charts && (!resolvedAt || resolvedAt > charts.from) ? chartGrid(charts, incident) : nothing}
     `,

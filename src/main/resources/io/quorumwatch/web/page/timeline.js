@@ -5,6 +5,7 @@
 import { html, nothing } from './lit-html.js';
 import { byAuthor } from './acknowledgement.js';
 import { groupBy, names, seconds } from './format.js';
+import { isFinalHold, isSupersededHold, reasonText, statusOf } from './message-outcomes.js';
 import { downtimeNotes } from './outages.js';
 import { time } from './widgets.js';
 
@@ -29,21 +30,23 @@ const ROWS = {
     detail === 'removed' ? { tone: 'info', title: 'Incident closed: the cluster was removed' } : { tone: 'good', title: 'Incident resolved' },
   notified: ({ subject, detail }) => ({ tone: 'info', title: `Notified ${subject}`, note: detail }),
   'notification-held': ({ subject, detail }) => ({ tone: 'unknown', title: `Held for ${subject}`, note: detail }),
+  'notification-unsent': (event) => ({ tone: 'unknown', title: `Held for ${event.subject}`, note: `${statusOf(event)}, not sent by this agent` }),
   'notification-failed': ({ subject, detail }) => ({ tone: 'bad', title: `Could not notify ${subject}`, note: detail }),
   acknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledged', subject), note: detail }),
   unacknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledgement undone', subject), note: detail }),
   'acknowledgement-expired': () => ({ tone: 'info', title: 'Acknowledgement expired' }),
 };
 
-/** @param {Incident} incident @param {number} now */
-export function timeline(incident, now) {
-  const events = mergeReceivers(incident.timeline ?? []).filter(({ kind }) => Object.hasOwn(ROWS, kind));
+/** @param {Incident} incident @param {Deliveries | undefined} cluster absent if it was removed @param {number} now */
+export function timeline(incident, cluster, now) {
+  const settled = Boolean(incident.resolved_at) && !cluster?.waiting?.length;
+  const events = mergeReceivers(withOutcomes(incident.timeline ?? [], settled)).filter(({ kind }) => Object.hasOwn(ROWS, kind));
   return html`<section class="card">
     <h2>Timeline</h2>
     <ol class="timeline">
       ${events.map((event) => {
         const { tone, title, note } = ROWS[event.kind](event, incident);
-        return html`<li class=${tone}>${time(event.at, now)}<div><b>${title}</b>${line(note)}${line(event.explanation ?? event.reason)}</div></li>`;
+        return html`<li class=${tone}>${time(event.at, now)}<div><b>${title}</b>${line(note)}${line(reasonText(event))}</div></li>`;
       })}
     </ol>
     ${waitingList(incident, now)}
@@ -58,13 +61,19 @@ export const waitingCard = (cluster, now) => (cluster.waiting?.length ? html`<se
 function waitingList({ waiting = [] }, now) {
   const rows = waiting.map(({ receiver, condition, subject, status, until, reason, explanation }) => {
     const what = receiver ?? (subject ? `${condition} on ${subject}` : condition);
-    return html`<p><b>${what}</b>: ${status}${until ? html`, until ${time(until, now)}` : nothing}${line(explanation ?? reason)}</p>`;
+    return html`<p><b>${what}</b>: ${status}${until ? html`, until ${time(until, now)}` : nothing}${line(reasonText({ reason, explanation }))}</p>`;
   });
   return rows.length ? html`<h2 class="waiting">Waiting now</h2>${rows}` : nothing;
 }
 
 /** @param {string | undefined} text */
 const line = (text) => (text ? html`<small class="line">${text}</small>` : nothing);
+
+/** @param {TimelineEvent[]} events @param {boolean} settled whether the incident is resolved and nothing waits @returns {TimelineEvent[]} */
+const withOutcomes = (events, settled) =>
+  events
+    .filter((event) => !isSupersededHold(event, events))
+    .map((event) => (settled && isFinalHold(event, events) ? { ...event, kind: 'notification-unsent' } : event));
 
 /** Receivers that got the same message in the same second share a row. No other events do. @param {TimelineEvent[]} events @returns {TimelineEvent[]} */
 const mergeReceivers = (events) =>

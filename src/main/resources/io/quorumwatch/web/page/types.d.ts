@@ -128,6 +128,7 @@ export interface Incident extends Deliveries {
   causes: Cause[];
   recovering?: boolean;
   acknowledgement?: Acknowledgement;
+  events?: IncidentEvent[];
   /** Absent in the list of incidents. */
   timeline?: TimelineEvent[];
 }
@@ -151,7 +152,7 @@ export interface Downtime {
   planned_seconds?: number;
 }
 
-export interface TimelineEvent extends Downtime {
+export interface IncidentEvent {
   at: string;
   kind: string;
   subject?: string;
@@ -159,6 +160,8 @@ export interface TimelineEvent extends Downtime {
   reason?: string;
   explanation?: string;
 }
+
+export interface TimelineEvent extends IncidentEvent, Downtime {}
 
 export interface Outage extends Downtime {
   from: string;
