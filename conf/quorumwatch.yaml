@@ -68,6 +68,7 @@ notify:
   # Such an entry is {url-file: teams.url, template: teams, min-severity: page}. Telegram and ntfy also need "variables".
 
   # Email. By default it needs STARTTLS, or implicit TLS on port 465. For a login, add username and password-file.
+  # repeat-every repeats an unacknowledged page, and never a warning.
   # e.g. email: [{smtp: "smtp.example.org:587", from: quorumwatch@example.org, to: [ops@example.org], repeat-every: 4h}]
 
   # Labels for every notification. They are part of the dedup_key, so installations that share a receiver stay apart.

@@ -20,7 +20,7 @@ public enum DeliveryReason implements Reason {
             "A member is absent, which counts only after several failed scrapes and the period of member-down."),
     OUTAGE_PERIOD(Use.HOLDS, "The page waits for the cluster's longer period of cluster-not-ready."),
     AGENT_OVERLOADED(Use.HOLDS, "The cluster is unseen only because the agent is short of CPU."),
-    RESOLUTION_FIRST(Use.HOLDS, "A standing warning waits until the end of a fault has been sent."),
+    RESOLUTION_FIRST(Use.HOLDS, "A long-lasting warning waits until the end of a fault has been sent."),
     NO_FAULT(Use.HOLDS, "The cluster shows no fault now, so a first warning waits until it does."),
     SETTLING(
             Use.HOLDS,
