@@ -135,12 +135,10 @@ public final class AlertTable {
                 delivery.forgetReason();
             }
             // A failing message must not regain the first place with every change of its text.
-            if (delivery.rejection != null
-                    || before.severity() != next.severity()
-                    || before.resolved() != next.resolved()) {
-                delivery.clearFailures();
+            if (delivery.isRejected() || before.severity() != next.severity() || before.resolved() != next.resolved()) {
+                delivery.retries.reset();
             }
-            delivery.dueNanos = 0;
+            delivery.sendAt(0);
         }
         save(delivery);
     }

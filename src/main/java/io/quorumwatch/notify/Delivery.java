@@ -20,13 +20,15 @@ public final class Delivery {
     /** Identifies it among the deliveries of its receiver and alias. */
     final String channel;
 
+    // The alert and where it goes. AlertTable writes these, and Reconciler starts a new delivery.
+
     Alert alert;
 
-    /** The latest revision that the receiver has accepted. */
-    long delivered;
+    /** When it last got a revision while the receiver had the one before. */
+    long revisedNanos;
 
-    /** Whether the receiver has accepted a firing message that no resolution has followed. */
-    boolean opened;
+    /** Whether the pending revision only repeats an open page. */
+    boolean reminds;
 
     /** A fingerprint of the URL and routing key that it is sent to; empty until they have been read. */
     String destination = "";
@@ -34,32 +36,64 @@ public final class Delivery {
     /** Whether it was sent with a routing key that has since been replaced. Only its resolution is sent. */
     boolean retired;
 
-    /** When the receiver ends the alert unless it gets it again. Null if it has not accepted the alert, or lets none expire. */
-    @Nullable
-    Instant expiresAt;
+    // What the receiver has. accepted() records a success, Outbox a failure, and AlertTable an adopted or moved alert.
 
-    /** Whether it is new in this run, and this agent has neither tried to send it nor been kept from that by a failure. */
-    boolean untried;
+    /** The latest revision that the receiver has accepted. */
+    long delivered;
 
-    /** Whether it comes from the store, and no incident of this run has confirmed it yet. */
-    boolean restored;
-
-    long revisedNanos;
+    /** Whether the receiver has accepted a firing message that no resolution has followed. */
+    boolean opened;
 
     /** Whether a firing message may have arrived although the receiver did not confirm it. */
     boolean mayBeOpen;
-
-    /** Whether a person gets its resolution even without the alert, because it has reported an outage, a risk to data or a security event. */
-    boolean reportsEnd;
 
     /** The severity of the latest firing revision that the receiver is known to have. */
     @Nullable
     Severity acceptedSeverity;
 
+    /** Whether it comes from the store, and no incident of this run has confirmed it yet. */
+    boolean restored;
+
+    // What this agent has sent. accepted() records a success. Outbox and the protocol record an attempt.
+
+    /** Whether it is new in this run, and this agent has neither tried to send it nor been kept from that by a failure. */
+    boolean untried;
+
+    /** The content of the receiver's latest message; null unless this agent sent it and has tried no other since. */
+    @Nullable
+    Incident sentContent;
+
+    /** When this agent last sent it. */
+    private @Nullable Long sentNanos;
+
+    // Failures and the next attempt. Outbox adds failures. A new revision, a reload and a success reset them.
+
+    final RetryState retries = new RetryState();
+
+    // News that is not due yet. AlertTable tracks it, and the protocol holds it.
+
+    final NewsTimer newsTimer = new NewsTimer();
+
+    /** Why its protocol keeps back news that is due; null if it does not. */
+    @Nullable
+    Reason newsHold;
+
+    // Holds for an alert that may be outdated. LateAlerts writes the first two, and Outbox the third.
+
     /** Why its message is held back as of the latest choice of a request. */
     LateAlerts.Hold hold = LateAlerts.Hold.NONE;
 
     final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
+
+    /** Since when its alert says that the cluster is down, without paging. */
+    private @Nullable Long downSinceNanos;
+
+    // The hold after a restart or pause. Receivers, Reconciler and RestoredAlerts start it, and AlertTable ends it.
+
+    /** No firing message is sent before this, because the alert comes from stored state that may be outdated. The limit is {@link #REEVALUATION}. */
+    long heldUntilNanos;
+
+    // A page that arrives late. UndeliveredPages writes these, and Reconciler defers the change.
 
     /** The end or fall in severity that waits until the receiver has had the page. See {@link UndeliveredPages}. */
     UndeliveredPages.@Nullable Change deferredChange;
@@ -67,11 +101,25 @@ public final class Delivery {
     /** Until when a page that arrived late stays open, if it is of a kind that is always sent. */
     long openUntilNanos;
 
+    // The fleet's turns. The protocol writes these. A resolution and a reload restart the wait.
+
+    /** Since when this agent has been waiting for another one to send it. */
+    @Nullable
+    Long standbySinceNanos;
+
     /** Whether this agent sends it whatever other agents have sent. */
     boolean mustSendHere;
 
-    /** Whether the pending revision only repeats an open page. */
-    boolean reminds;
+    // State of one protocol. MessageProtocol writes the first. AlertmanagerProtocol and AlertTable write the second.
+
+    /** Whether a person gets its resolution even without the alert, because it has reported an outage, a risk to data or a security event. */
+    private boolean reportsEnd;
+
+    /** When the receiver ends the alert unless it gets it again. Null if it has not accepted the alert, or lets none expire. */
+    @Nullable
+    Instant expiresAt;
+
+    // The record of messages, which decides nothing. MessageRecorder writes the last.
 
     /** Why it got a new revision; null if that follows from its state. */
     private @Nullable Cause cause;
@@ -81,41 +129,6 @@ public final class Delivery {
 
     /** The message whose failure is on record; null once the receiver has accepted any. */
     MessageRecorder.@Nullable Message failedMessage;
-
-    /** Why its protocol keeps back news that is due; null if it does not. */
-    @Nullable
-    Reason newsHold;
-
-    /** The content of the receiver's latest message; null unless this agent sent it and has tried no other since. */
-    @Nullable
-    Incident sentContent;
-
-    /** When this agent last sent it. */
-    @Nullable
-    Long sentNanos;
-
-    final NewsTimer newsTimer = new NewsTimer();
-
-    /** Since when its alert says that the cluster is down, without paging. */
-    private @Nullable Long downSinceNanos;
-
-    /** No firing message is sent before this, because the alert comes from stored state that may be outdated. The limit is {@link #REEVALUATION}. */
-    long heldUntilNanos;
-
-    /** The next retry after a rejection, or the next repetition for Alertmanager. */
-    long dueNanos;
-
-    /** Since when this agent has been waiting for another one to send it. */
-    @Nullable
-    Long standbySinceNanos;
-
-    /** Consecutive failures that this message may have caused. */
-    int failures;
-
-    long failedNanos;
-
-    @Nullable
-    String rejection;
 
     Delivery(String channel, Alert alert) {
         this.channel = channel;
@@ -203,11 +216,11 @@ public final class Delivery {
     }
 
     public boolean isRejected() {
-        return rejection != null;
+        return retries.rejection() != null;
     }
 
     public boolean hasLostItsTurn() {
-        return failures >= Outbox.ATTEMPTS_PER_TURN;
+        return retries.hasLostItsTurn();
     }
 
     public boolean hasAccepted(Alert sent) {
@@ -336,18 +349,11 @@ public final class Delivery {
         sentNanos = sentHere ? nanos : null;
         standbySinceNanos = null;
         failedMessage = null;
-        clearFailures();
-    }
-
-    /** Makes it due at once. */
-    void clearFailures() {
-        dueNanos = 0;
-        failures = 0;
-        rejection = null;
+        retries.reset();
     }
 
     public void sendAt(long nanos) {
-        dueNanos = nanos;
+        retries.sendAt(nanos);
     }
 
     public long heldUntilNanos() {

@@ -44,7 +44,7 @@ record DeliveryHolds(Outbox outbox, DeliveryProtocol protocol) {
                         ? held(
                                 delivery,
                                 DeliveryReason.RETRY,
-                                delivery.dueNanos > nanos ? delivery.dueNanos : null,
+                                delivery.retries.dueNanos() > nanos ? delivery.retries.dueNanos() : null,
                                 firing)
                         : Optional.empty();
         };

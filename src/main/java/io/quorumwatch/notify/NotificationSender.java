@@ -132,7 +132,7 @@ final class NotificationSender {
     /** Reads the receiver's files again and retries rejected messages, because a reload may have corrected something. */
     void reloaded() {
         for (Delivery each : table().all()) {
-            each.clearFailures();
+            each.retries.reset();
             // All agents of a fleet reload at about the same time, and only the first should retry.
             each.standbySinceNanos = null;
         }

@@ -23,7 +23,7 @@ public final class Outbox {
     static final int ATTEMPTS_PER_TURN = 3;
 
     private static final Comparator<Delivery> MOST_URGENT_FIRST = Comparator.comparingLong(
-                    (Delivery each) -> each.hasLostItsTurn() ? each.failedNanos : -1)
+                    (Delivery each) -> each.hasLostItsTurn() ? each.retries.failedNanos() : -1)
             .thenComparing(each -> each.alert.resolved())
             .thenComparing(each -> each.alert.severity(), Comparator.reverseOrder())
             .thenComparing(each -> each.opened != each.alert.resolved())
@@ -99,8 +99,9 @@ public final class Outbox {
         long nanos = shared.nanos();
         return table.all().stream()
                 .filter(hasMessage)
-                .filter(each ->
-                        isConfirmedAfterRestart(each) && !each.awaitsOutagePage(nanos) && nanos >= each.dueNanos)
+                .filter(each -> isConfirmedAfterRestart(each)
+                        && !each.awaitsOutagePage(nanos)
+                        && nanos >= each.retries.dueNanos())
                 .sorted(MOST_URGENT_FIRST)
                 .toList();
     }
@@ -129,9 +130,7 @@ public final class Outbox {
     /** Records that the receiver works. Messages that had lost their turn get one more attempt in their proper place. */
     public void succeeded() {
         failuresInARow = 0;
-        table.all().stream()
-                .filter(each -> each.rejection == null)
-                .forEach(each -> each.failures = Math.min(each.failures, ATTEMPTS_PER_TURN - 1));
+        table.all().forEach(each -> each.retries.regainTurn());
     }
 
     public void failed(Notification notification, Scope scope, String reason) {
@@ -146,9 +145,9 @@ public final class Outbox {
                 : notification.alerts().keySet()) {
             if (scope == Scope.UNCERTAIN) {
                 each.mayBeOpen = true;
-                each.failures = Math.max(each.failures + 1, failuresInARow);
+                each.retries.countFailure(failuresInARow);
             }
-            each.failedNanos = shared.nanos();
+            each.retries.failedAt(shared.nanos());
         }
     }
 
@@ -164,11 +163,7 @@ public final class Outbox {
             } else if (sent.resolved() && (!delivery.opened || isOlder(sent, RETRY_RESOLVED_FOR))) {
                 table.drop(delivery, reason);
             } else {
-                delivery.rejection = reason;
-                delivery.dueNanos = shared.nanos()
-                        + receiver.integration()
-                                .rejectionDelay(delivery.failures++)
-                                .toNanos();
+                delivery.retries.reject(reason, shared.nanos(), receiver.integration()::rejectionDelay);
             }
         });
     }
@@ -177,8 +172,8 @@ public final class Outbox {
     @Nullable
     String rejection() {
         return table.all().stream()
-                .filter(each -> each.rejection != null && !ClusterConfig.AGENT.equals(each.alert.cluster()))
-                .map(each -> each.rejection)
+                .filter(each -> each.isRejected() && !ClusterConfig.AGENT.equals(each.alert.cluster()))
+                .map(each -> each.retries.rejection())
                 .findFirst()
                 .orElse(null);
     }
