@@ -173,7 +173,7 @@ class IncidentPromisesTest {
         TrialTrace trace = sharedTrace(recording);
         replay.showMessages(message -> {
             pinned.add(message);
-            trace.countMessage();
+            trace.add(message);
         });
         replay.showSnapshots(new AnswerPromises()::check);
         replay.showReadings(reading -> {

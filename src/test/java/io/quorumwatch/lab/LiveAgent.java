@@ -29,6 +29,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One packaged agent with default settings and mock receivers. Clusters are added and removed by reloading its configuration. */
@@ -72,9 +73,19 @@ final class LiveAgent implements AutoCloseable {
             Message message = new Message(Time.now(), body.toJsonObject().getString("text"));
             watches.values().stream()
                     .filter(watch -> message.header().contains(watch.cluster))
-                    .forEach(watch -> watch.slackMessages.add(message));
+                    .forEach(watch -> {
+                        watch.slackMessages.add(message);
+                        watch.chat.add(new Observed.Chat(message.at(), displayed(body.toJsonObject())));
+                    });
         });
         webhook.start();
+    }
+
+    private static String displayed(JsonObject slackMessage) {
+        return slackMessage.getJsonArray("blocks").stream()
+                .flatMap(block -> Stream.ofNullable(((JsonObject) block).getJsonObject("text")))
+                .map(text -> text.getString("text"))
+                .collect(Collectors.joining("\n"));
     }
 
     private void openLink(String message) {
@@ -176,6 +187,7 @@ final class LiveAgent implements AutoCloseable {
         private final List<Advice> advice = new ArrayList<>();
         private final List<Map<String, Object>> messages = new CopyOnWriteArrayList<>();
         private final List<Message> slackMessages = new CopyOnWriteArrayList<>();
+        private final List<Observed.Chat> chat = new CopyOnWriteArrayList<>();
         private volatile @Nullable JsonObject latestMessage;
         private int lagging;
         private Undo polling = Undo.NOTHING;
@@ -227,6 +239,14 @@ final class LiveAgent implements AutoCloseable {
             return !health.isEmpty() && health.get(health.size() - 1).code() == 200;
         }
 
+        /** Whether every incident has resolved. */
+        synchronized boolean isResolved() {
+            return incidents.stream()
+                    .map(IncidentChange::id)
+                    .allMatch(
+                            id -> incidents.stream().anyMatch(each -> each.id().equals(id) && each.resolved()));
+        }
+
         Advice restartAdvice(String member) {
             JsonNode response = get("/api/v1/clusters/" + cluster + "/safe-to-restart?member=" + member)
                     .json();
@@ -261,7 +281,8 @@ final class LiveAgent implements AutoCloseable {
                     List.copyOf(advice),
                     messages.size(),
                     lagging,
-                    List.copyOf(messages));
+                    List.copyOf(messages),
+                    List.copyOf(chat));
         }
 
         @Override

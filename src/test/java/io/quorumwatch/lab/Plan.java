@@ -2,6 +2,7 @@ package io.quorumwatch.lab;
 
 import io.quorumwatch.lab.Fault.Target;
 import io.quorumwatch.lab.Fault.Trait;
+import io.quorumwatch.lab.score.Scorer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -55,8 +56,9 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
     static List<Plan> pairs(List<Fault> known, int count, int maxSize, long seed) {
         Random random = new Random(seed);
         List<List<Fault>> pairs = known.stream()
-                .flatMap(first ->
-                        known.stream().filter(second -> pairs(first, second)).map(second -> List.of(first, second)))
+                .flatMap(first -> known.stream()
+                        .filter(second -> canFollow(first, second))
+                        .map(second -> List.of(first, second)))
                 .collect(Collectors.toList());
         Collections.shuffle(pairs, random);
         List<Plan> plans = new ArrayList<>();
@@ -102,6 +104,17 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
         return faults.stream().anyMatch(fault -> fault.is(trait));
     }
 
+    boolean isPair() {
+        return faults.size() == 2;
+    }
+
+    /** The pairs that can be asked for are more than those that a seeded round draws: a crash loop can come first, and the leader second. */
+    private static boolean canFollow(Fault first, Fault second) {
+        return (first.is(Trait.PAIRS) || first.kind().equals(Scorer.CRASH_LOOP))
+                && second.is(Trait.PAIRS)
+                && (first.target() == Target.FOLLOWER || second.target() == Target.FOLLOWER);
+    }
+
     private static boolean pairs(Fault first, Fault second) {
         return first.is(Trait.PAIRS) && second.is(Trait.PAIRS) && second.target() == Target.FOLLOWER;
     }
@@ -114,9 +127,9 @@ record Plan(int number, List<Fault> faults, int size, RestartTime restart, long 
                         .orElseThrow(() -> new IllegalArgumentException("unknown kind '" + kind + "'; available: "
                                 + known.stream().map(Fault::kind).collect(Collectors.joining(", ")))))
                 .toList();
-        if (faults.size() > 2 || (faults.size() == 2 && !pairs(faults.get(0), faults.get(1)))) {
-            throw new IllegalArgumentException(
-                    "cannot combine " + text + ": a pair is two faults of one member each, the second of a follower");
+        if (faults.size() > 2 || (faults.size() == 2 && !canFollow(faults.get(0), faults.get(1)))) {
+            throw new IllegalArgumentException("cannot combine " + text
+                    + ": a pair is two faults of one member each, and at most one of the leader");
         }
         return faults;
     }

@@ -7,7 +7,6 @@ import io.quorumwatch.lab.Fault.Trait;
 import io.quorumwatch.lab.Plan.RestartTime;
 import io.quorumwatch.lab.score.Observed;
 import io.quorumwatch.lab.score.Truth;
-import io.quorumwatch.lab.score.Truth.Injected;
 import io.quorumwatch.lab.score.Truth.Restart;
 import io.quorumwatch.lab.testbed.Host;
 import io.quorumwatch.lab.testbed.Testbed;
@@ -40,6 +39,16 @@ final class Trial {
 
     /** The matrix has many trials, so each ends soon after its repair. */
     private static final Duration MATRIX_RECOVERY = Duration.ofSeconds(5);
+
+    /** A pair's second fault and second repair each follow the first by up to twice this time, so that a message can come between them. */
+    private static final Duration SECOND_FAULT_AFTER = Duration.ofSeconds(30);
+
+    private static final Duration SECOND_REPAIR_AFTER = Duration.ofSeconds(45);
+
+    /** Longer than a crash loop or a flapping link stays firing after its repair. */
+    private static final Duration RESOLUTION_TIMEOUT = Duration.ofMinutes(12);
+
+    private static final Duration LAST_MESSAGE = Duration.ofSeconds(5);
 
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
@@ -127,7 +136,7 @@ final class Trial {
         Collections.shuffle(followers, random);
 
         long injectedAt = Time.now();
-        List<Injected> injected = new ArrayList<>();
+        List<Injection> injected = new ArrayList<>();
         List<Undo> repairs = new ArrayList<>();
         long diagnosisUntil;
         Duration duration = plan.faults().stream()
@@ -136,13 +145,16 @@ final class Trial {
                 .orElseThrow();
         try (Undo unused = Undo.all(repairs)) {
             for (Fault fault : plan.faults()) {
-                List<Host> spared = followers.stream()
-                        .filter(host -> !targeted.contains(host))
-                        .toList();
-                List<Host> targets = targets(fault, plan.size(), leader, spared);
-                repairs.add(fault.injector().inject(cluster, targets));
+                if (!injected.isEmpty()) {
+                    Time.sleep(drawn(SECOND_FAULT_AFTER));
+                }
+                List<Host> targets = injected.isEmpty()
+                        ? targets(fault, plan.size(), leader, followers)
+                        : List.of(secondTarget(fault, leader, followers));
+                Injection injection = new Injection(fault, cluster, targets);
+                injected.add(injection);
+                repairs.add(injection);
                 targeted.addAll(targets);
-                injected.add(new Injected(fault.kind(), names(targets)));
             }
             // Asking for advice makes the agent probe, so the lab does not ask while the diagnosis is scored.
             if (plan.has(Trait.ROLLING)) {
@@ -156,12 +168,20 @@ final class Trial {
             if (plan.restart() == RestartTime.DURING) {
                 restartOnceApproved(Duration.ofSeconds(plan.has(Trait.INTERMITTENT) ? 24 : 6));
             }
+            if (plan.isPair()) {
+                injected.get(random.nextInt(2)).close();
+                Time.sleep(drawn(SECOND_REPAIR_AFTER));
+            }
         }
         long repairedAt = Time.now();
         if (plan.restart() == RestartTime.AFTER) {
             restartOnceApproved(Duration.ofSeconds(30));
         }
         awaitRecovery();
+        if (plan.isPair()) {
+            boolean unused = Time.await(RESOLUTION_TIMEOUT, agent::isResolved);
+            Time.sleep(LAST_MESSAGE);
+        }
         if (plan.has(Trait.ROLLING)) {
             restarts.replaceAll(this::withOutcome);
         }
@@ -170,7 +190,7 @@ final class Trial {
                 : diagnosisUntil - duration.toMillis() / 3;
         return new Truth(
                 plan.name(),
-                injected,
+                injected.stream().map(Injection::truth).toList(),
                 injectedAt,
                 diagnosisFrom,
                 diagnosisUntil,
@@ -181,6 +201,23 @@ final class Trial {
                 client.uses(),
                 plan.has(Trait.MATRIX),
                 sampler.samples());
+    }
+
+    /** Between this and twice as long. */
+    private Duration drawn(Duration shortest) {
+        return shortest.plusMillis(random.nextLong(shortest.toMillis()));
+    }
+
+    /** A member that the first fault spared, in the role that the second one needs, if there is one. The leader may have changed since. */
+    private Host secondTarget(Fault fault, Host formerLeader, List<Host> followers) {
+        Host leader = cluster.leader().orElse(formerLeader);
+        List<Host> spared = Stream.concat(followers.stream(), Stream.of(formerLeader))
+                .filter(host -> !targeted.contains(host))
+                .toList();
+        return spared.stream()
+                .filter(host -> host.equals(leader) == (fault.target() == Fault.Target.LEADER))
+                .findFirst()
+                .orElse(spared.get(0));
     }
 
     static List<Host> targets(Fault fault, int size, Host leader, List<Host> followers) {

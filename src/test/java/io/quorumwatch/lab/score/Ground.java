@@ -34,7 +34,8 @@ record Ground(Truth truth) {
     }
 
     boolean isTouched(String member, long at) {
-        return (truth.targets(member) && at >= truth.injectedAt())
+        return truth.faults().stream()
+                        .anyMatch(fault -> fault.members().contains(member) && at >= truth.injectionOf(fault))
                 || truth.restarts().stream().anyMatch(each -> each.member().equals(member) && each.stoppedAt() <= at);
     }
 
@@ -48,6 +49,20 @@ record Ground(Truth truth) {
                 || truth.restarts().stream()
                         .anyMatch(each ->
                                 each.member().equals(member) && each.stoppedAt() <= from && until <= each.startedAt());
+    }
+
+    /** Whether the member was stopped or frozen throughout the period. */
+    boolean isAbsent(String member, long from, long until) {
+        return isStopped(member, from, until) || isUnder(kind -> kind.startsWith("freeze-"), member, from, until);
+    }
+
+    /** Whether the member's fault, if any, was repaired before the period, and it served with one process throughout it. */
+    boolean isRepaired(String member, long from, long until) {
+        return truth.faults().stream()
+                        .filter(fault -> fault.members().contains(member))
+                        .allMatch(fault -> truth.repairOf(fault) <= from)
+                && keepsProcess(member, from, until)
+                && serves(member, from, until);
     }
 
     /** Whether the member had the same process throughout the period. */
@@ -91,11 +106,13 @@ record Ground(Truth truth) {
     }
 
     private boolean isUnder(Predicate<String> kinds, String member, long from, long until) {
-        return from >= truth.injectedAt() + SAMPLING_MILLIS
-                && until <= truth.diagnosisUntil()
-                && truth.faults().stream()
-                        .anyMatch(fault ->
-                                kinds.test(fault.kind()) && fault.members().contains(member));
+        return truth.faults().stream()
+                .filter(fault -> kinds.test(fault.kind()) && fault.members().contains(member))
+                .anyMatch(fault -> from >= truth.injectionOf(fault) + SAMPLING_MILLIS
+                        && until
+                                <= (truth.followsPair()
+                                        ? truth.repairOf(fault) - SAMPLING_MILLIS
+                                        : truth.diagnosisUntil()));
     }
 
     private List<Sample> samples(long from, long until) {

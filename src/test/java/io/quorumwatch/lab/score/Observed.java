@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param notifications webhook requests; in a replay, the messages that Slack would get
  * @param lagging samples, one per second, in which the agent reported its own lag
  * @param messages the incident of each message in its JSON form: what the webhook got, or in a replay every change of its text
+ * @param chat the messages that Slack got
  */
 public record Observed(
         List<Status> health,
@@ -27,12 +28,14 @@ public record Observed(
         List<Advice> advice,
         int notifications,
         int lagging,
-        List<Map<String, Object>> messages) {
+        List<Map<String, Object>> messages,
+        List<Chat> chat) {
 
     public static final String FILE = "observed.json";
 
     public Observed {
         messages = Objects.requireNonNullElse(messages, List.of());
+        chat = Objects.requireNonNullElse(chat, List.of());
     }
 
     List<Incident> sent() {
@@ -58,6 +61,9 @@ public record Observed(
             }
         }
     }
+
+    /** The text has the header and each section on a line of its own. */
+    public record Chat(long at, String text) {}
 
     public record Advice(long at, String member, boolean safe, String reason) {}
 

@@ -78,16 +78,17 @@ public final class Replayed {
                 trace.readiness(),
                 incidents,
                 sample(results.advice(), truth),
-                trace.messages(),
+                trace.chat().size(),
                 lagging,
-                stated(messages, clusters.get(0)));
+                stated(messages, clusters.get(0)),
+                trace.chat());
     }
 
     private static Replay tracedReplay(List<ClusterConfig> clusters, TrialTrace trace) {
         Replay replay = new Replay(clusters, PROFILES, Replay.Sight.PAGES);
         replay.showReadings(trace::add);
         replay.showStates(trace::add);
-        replay.showMessages(message -> trace.countMessage());
+        replay.showMessages(trace::add);
         return replay;
     }
 

@@ -49,6 +49,11 @@ public record Report(List<Score> scores) {
         }
         lines.addAll(List.of("", "| Measure | Result | Target |", "|---|---|---|"));
         lines.addAll(totals());
+        if (scores.stream().anyMatch(score -> score.truth().followsPair())) {
+            for (Check check : EnumSet.range(Check.WRONG_STEP, Check.NO_RESOLUTION)) {
+                lines.add("| Pairs with: %s | %d | 0 |".formatted(check.label, trialsWith(check)));
+            }
+        }
         if (scores.stream().anyMatch(score -> score.truth().matrix())) {
             for (Check check : EnumSet.range(Check.HIDDEN_OUTAGE, Check.FALSE_PAGE)) {
                 lines.add("| Faults with: %s | %d | 0 |".formatted(check.label, trialsWith(check)));
@@ -65,6 +70,15 @@ public record Report(List<Score> scores) {
         Function<Long, List<String>> at = time -> events.computeIfAbsent(time, key -> new ArrayList<>());
         at.apply(truth.injectedAt())
                 .add("LAB injects " + faults(truth) + " at " + Instant.ofEpochMilli(truth.injectedAt()));
+        if (truth.followsPair()) {
+            for (Truth.Injected fault : truth.faults()) {
+                at.apply(fault.injectedAt()).add("LAB begins " + fault.kind() + " " + fault.members());
+                at.apply(fault.repairedAt()).add("LAB ends " + fault.kind() + " " + fault.members());
+            }
+        }
+        observed.chat()
+                .forEach(message ->
+                        at.apply(message.at()).add("CHAT " + message.text().replace("\n", " | ")));
         at.apply(truth.repairedAt()).add("LAB has repaired the fault");
         at.apply(truth.endedAt()).add("LAB ends the trial");
         for (Truth.Restart restart : truth.restarts()) {

@@ -35,7 +35,8 @@ public final class Scorer {
     /** Starts the kinds of trial in which every member must be approved for a restart, and nobody may be paged. */
     public static final String ROLLING_RESTART = "rolling-restart";
 
-    private static final String CRASH_LOOP = "crash-loop";
+    public static final String CRASH_LOOP = "crash-loop";
+
     private static final long CLUSTER_DELAY_MILLIS = 30_000;
     private static final long MEMBER_DELAY_MILLIS = 15_000;
     private static final long SECOND = 1000;
@@ -83,6 +84,9 @@ public final class Scorer {
         }
         Statements.Result statements = Statements.check(truth, observed.sent(), this::isRight);
         misses.addAll(statements.misses());
+        if (truth.followsPair()) {
+            misses.addAll(new PairMessages(truth).misses(observed));
+        }
         checkResolutions();
         checkDataLoss();
         if (risksSplitBrain()

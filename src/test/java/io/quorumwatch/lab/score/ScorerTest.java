@@ -286,7 +286,9 @@ class ScorerTest {
                 matrix,
                 List.of());
         return Scorer.score(
-                truth, new Observed(health, readiness, incidents, advice, 0, 0, List.of()), new Expectations() {
+                truth,
+                new Observed(health, readiness, incidents, advice, 0, 0, List.of(), List.of()),
+                new Expectations() {
                     @Override
                     public Set<String> acceptedCauses(String kind) {
                         return accepted;

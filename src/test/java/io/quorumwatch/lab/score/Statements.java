@@ -207,7 +207,7 @@ public final class Statements {
     /** The lab stops members to repair or restart them, and a repair can leave a fault of its own. */
     private boolean isSideEffect(RankedCause cause, long at) {
         // The lab elects Netsy's Primary before the other nodes have registered.
-        if ((at > truth.repairedAt() && !cause.recovered()) || cause.cause().equals("primary-node-count-stale")) {
+        if ((at > truth.firstRepairAt() && !cause.recovered()) || cause.cause().equals("primary-node-count-stale")) {
             return true;
         }
         return cause.cause().equals("member-stopped")

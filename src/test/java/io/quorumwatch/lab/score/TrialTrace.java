@@ -2,6 +2,7 @@ package io.quorumwatch.lab.score;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.lab.score.Observed.Status;
+import io.quorumwatch.replay.SentMessage;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Serving;
 import java.time.Instant;
@@ -16,8 +17,8 @@ public final class TrialTrace {
 
     private final Set<String> members;
     private final Map<String, List<Status>> readiness = new TreeMap<>();
+    private final List<Observed.Chat> chat = new ArrayList<>();
     private Instant now = Instant.MIN;
-    private int messages;
 
     TrialTrace(Set<String> members) {
         this.members = members;
@@ -36,15 +37,15 @@ public final class TrialTrace {
         }
     }
 
-    public void countMessage() {
-        messages++;
+    public void add(SentMessage message) {
+        chat.add(new Observed.Chat(message.at().toEpochMilli(), message.text()));
     }
 
     Map<String, List<Status>> readiness() {
         return readiness;
     }
 
-    int messages() {
-        return messages;
+    List<Observed.Chat> chat() {
+        return chat;
     }
 }

@@ -36,7 +36,13 @@ public record Truth(
         samples = Objects.requireNonNullElse(samples, List.of());
     }
 
-    public record Injected(String kind, List<String> members) {}
+    /** The times are those of this fault, or 0 in a trial that recorded only its own. */
+    public record Injected(String kind, List<String> members, long injectedAt, long repairedAt) {
+
+        public Injected(String kind, List<String> members) {
+            this(kind, members, 0, 0);
+        }
+    }
 
     /** The leader by the servers' own API, or null, and the process id of each member that runs. */
     public record Sample(long at, String leader, Map<String, Long> processes) {}
@@ -50,6 +56,23 @@ public record Truth(
     /** Formats a time as seconds since the injection. */
     String relative(long at) {
         return "%+d s".formatted(Math.round((at - injectedAt) / 1000.0));
+    }
+
+    long injectionOf(Injected fault) {
+        return Math.max(injectedAt, fault.injectedAt());
+    }
+
+    long repairOf(Injected fault) {
+        return fault.repairedAt() == 0 ? repairedAt : fault.repairedAt();
+    }
+
+    long firstRepairAt() {
+        return faults.stream().mapToLong(this::repairOf).min().orElse(repairedAt);
+    }
+
+    /** Whether the trial followed two faults, one after the other, to the incident's resolution. */
+    boolean followsPair() {
+        return faults.size() == 2 && faults.get(0).repairedAt() != 0;
     }
 
     boolean targets(String member) {
