@@ -202,6 +202,7 @@ class ArchitectureTest {
                 "MemberLists",
                 "PeerUrls",
                 "Pod",
+                "PrivateJson",
                 "Prose",
                 "Question",
                 "RequestFailure",
@@ -209,6 +210,7 @@ class ArchitectureTest {
                 "TlsFault",
                 "LinkSource",
                 "ServiceNeeds",
+                "SignalNames",
                 "WorsenedByRestart");
         try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {
             assertThat(CLASSES.stream()
@@ -272,6 +274,25 @@ class ArchitectureTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.vertx..impl..", "io.vertx..internal..")
                 .because("they may change in any Vert.x release")
+                .check(CLASSES);
+    }
+
+    /** The exceptions encode what the host has handed over, or read what an older version wrote with the host's mapper. */
+    @Test
+    void theAgentsOwnJsonAvoidsTheHostsMapper() {
+        String usesMapper = "io\\.vertx\\.(core\\.json\\.(Json|jackson\\.\\w+Codec)\\..*"
+                + "|core\\.json\\.Json(Object|Array)\\.(encode.*|to(Buffer|String).*|map(To|From).*|<init>\\(.*(String|Buffer)\\))"
+                + "|core\\.buffer\\.Buffer\\.toJson.*|ext\\.web\\.(RoutingContext\\.json|RequestBody\\.as(Json|Pojo)).*)";
+        noClasses()
+                .that()
+                .resideOutsideOfPackage(in("cli"))
+                .and()
+                .haveNameNotMatching(".*\\.(AgentOptions|BusModule|EventBusFetcher|RaftReply|WindowCodec)")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "it uses Vert.x's global mapper",
+                        access -> access.getTarget().getFullName().matches(usesMapper)))
+                .because("a host may configure that mapper; use PrivateJson")
                 .check(CLASSES);
     }
 

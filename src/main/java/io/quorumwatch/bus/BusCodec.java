@@ -3,7 +3,6 @@ package io.quorumwatch.bus;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageCodec;
-import io.vertx.core.json.JsonObject;
 import java.util.Collections;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -48,7 +47,7 @@ public final class BusCodec<T extends BusMessage> implements MessageCodec<T, T> 
 
     @Override
     public void encodeToWire(Buffer buffer, T message) {
-        Buffer json = new JsonObject(JsonForm.of(message)).toBuffer();
+        Buffer json = PrivateJson.toBuffer(JsonForm.of(message));
         buffer.appendInt(json.length()).appendBuffer(json);
     }
 
@@ -56,7 +55,8 @@ public final class BusCodec<T extends BusMessage> implements MessageCodec<T, T> 
     public T decodeFromWire(int position, Buffer buffer) {
         int start = position + Integer.BYTES;
         int end = start + buffer.getInt(position);
-        return JsonForm.read(type, new JsonObject(buffer.getBuffer(start, end)).getMap());
+        return JsonForm.read(
+                type, PrivateJson.object(buffer.getBuffer(start, end)).getMap());
     }
 
     @Override

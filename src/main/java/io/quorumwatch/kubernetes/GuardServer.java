@@ -2,6 +2,7 @@ package io.quorumwatch.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.GuardConfig;
 import io.quorumwatch.metrics.GuardCollector;
@@ -305,8 +306,11 @@ public final class GuardServer extends VerticleBase {
         if (closes && request.request().version() != HttpVersion.HTTP_2) {
             request.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
         }
-        var unused = request.json(JsonObject.of(
-                        "apiVersion", "admission.k8s.io/v1", "kind", "AdmissionReview", "response", response))
+        JsonObject review =
+                JsonObject.of("apiVersion", "admission.k8s.io/v1", "kind", "AdmissionReview", "response", response);
+        var unused = request.response()
+                .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                .end(PrivateJson.toBuffer(review))
                 .compose(sent -> closes ? request.request().connection().shutdown() : Future.succeededFuture());
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.maintenance;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
@@ -172,7 +173,7 @@ public final class MaintenanceManager extends VerticleBase {
             return change(() -> {
                         store.add(window, clock.wall());
                         logger.atInfo()
-                                .addKeyValue("window", window.toJson().encode())
+                                .addKeyValue("window", PrivateJson.encode(window.toJson()))
                                 .log("maintenance_added");
                     })
                     .map(unconfirmed -> new Added(window, unconfirmed));

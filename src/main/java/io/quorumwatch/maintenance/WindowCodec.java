@@ -1,5 +1,6 @@
 package io.quorumwatch.maintenance;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.disk.FormatVersion;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -8,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.zip.CRC32;
 
 /**
@@ -25,20 +25,31 @@ final class WindowCodec {
     private WindowCodec() {}
 
     static Buffer encode(WindowSet set) {
-        Buffer out = Buffer.buffer(JsonObject.of(FormatVersion.FIELD, VERSION, "entries", set.size())
-                        .encode() + "\n");
+        Buffer out = Buffer.buffer(
+                PrivateJson.encode(JsonObject.of(FormatVersion.FIELD, VERSION, "entries", set.size())) + "\n");
         set.tombstones().forEach((id, until) -> append(out, JsonObject.of("ended", id, "until", until.toString())));
         set.windows().values().forEach(window -> append(out, window.toJson()));
         return out;
     }
 
     private static void append(Buffer out, JsonObject entry) {
-        out.appendString(entry.put("crc32", checksum(entry)).encode() + "\n");
+        out.appendString(PrivateJson.encode(entry.put("crc32", checksum(PrivateJson.encode(entry)))) + "\n");
     }
 
-    private static String checksum(JsonObject entry) {
+    /**
+     * Removes the entry's checksum, and tests it. Up to 0.12.0 the host's mapper wrote the line, perhaps with other escapes or another
+     * order, so the checksum can also be that of the line as it stands, or as that mapper writes it.
+     */
+    private static boolean isIntact(JsonObject entry, String line) {
+        Object stored = entry.remove("crc32");
+        return checksum(PrivateJson.encode(entry)).equals(stored)
+                || checksum(line.replace(",\"crc32\":\"" + stored + '"', "")).equals(stored)
+                || checksum(entry.encode()).equals(stored);
+    }
+
+    private static String checksum(String text) {
         CRC32 crc = new CRC32();
-        crc.update(entry.encode().getBytes(StandardCharsets.UTF_8));
+        crc.update(text.getBytes(StandardCharsets.UTF_8));
         return Long.toHexString(crc.getValue());
     }
 
@@ -55,11 +66,11 @@ final class WindowCodec {
         for (String line :
                 data.toString().lines().filter(text -> !text.isBlank()).toList()) {
             try {
-                JsonObject entry = new JsonObject(line);
+                JsonObject entry = PrivateJson.object(line);
                 if (entry.containsKey(FormatVersion.FIELD)) {
                     requireSupported(entry.getInteger(FormatVersion.FIELD));
                     expected = entry.getInteger("entries");
-                } else if (!Objects.equals(entry.remove("crc32"), checksum(entry))) {
+                } else if (!isIntact(entry, line)) {
                     damaged = true;
                 } else if (entry.containsKey("ended")) {
                     tombstones.put(entry.getString("ended"), entry.getInstant("until"));

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.state.WaitResults;
@@ -91,12 +92,11 @@ public final class SlackPreview {
 
         @Override
         public Future<Response> post(Destination destination, String json) {
-            List<String> blocks = new JsonObject(json)
-                    .getJsonArray("blocks").stream()
-                            .map(block -> ((JsonObject) block).getJsonObject("text"))
-                            .filter(Objects::nonNull)
-                            .map(SlackPreview::displayed)
-                            .toList();
+            List<String> blocks = PrivateJson.object(json).getJsonArray("blocks").stream()
+                    .map(block -> ((JsonObject) block).getJsonObject("text"))
+                    .filter(Objects::nonNull)
+                    .map(SlackPreview::displayed)
+                    .toList();
             posted.accept(String.join("\n", blocks));
             return Future.succeededFuture(Response.UNDATED);
         }

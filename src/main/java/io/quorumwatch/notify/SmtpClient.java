@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.TlsMode;
@@ -11,7 +12,6 @@ import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
@@ -71,7 +71,7 @@ final class SmtpClient {
         return tls(destination)
                 .compose(tls -> spares.lendTo(() -> {
                     BoundedMailClient client = new BoundedMailClient(vertx, timeout, CONFIRMATION_TIMEOUT, onAdmitted);
-                    return client.send(config(destination, tls), new MailMessage(new JsonObject(mail)))
+                    return client.send(config(destination, tls), new MailMessage(PrivateJson.object(mail)))
                             .andThen(ended -> reached.set(client.stage()));
                 }))
                 .recover(failure -> {

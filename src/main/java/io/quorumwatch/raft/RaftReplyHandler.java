@@ -1,6 +1,7 @@
 package io.quorumwatch.raft;
 
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.internal.HostExceptions;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -9,6 +10,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.lang.annotation.ElementType;
@@ -105,9 +107,14 @@ public final class RaftReplyHandler implements Handler<RoutingContext> {
 
     @Override
     public void handle(RoutingContext request) {
-        reply().onSuccess(request::json).onFailure(error -> {
-            var unused = request.response().setStatusCode(FAILURE_CODE).end();
-        });
+        reply().onSuccess(json -> {
+                    var unused = request.response()
+                            .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
+                            .end(PrivateJson.toBuffer(json));
+                })
+                .onFailure(error -> {
+                    var unused = request.response().setStatusCode(FAILURE_CODE).end();
+                });
     }
 
     /** Only the first of consecutive failures is logged, because requests repeat every second. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -7,7 +8,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Map;
@@ -73,7 +73,7 @@ public record Answer(
     }
 
     private static Buffer encoded(Map<String, Object> json, boolean pretty) {
-        return pretty ? Buffer.buffer(Json.encodePrettily(json) + "\n") : Json.encodeToBuffer(json);
+        return pretty ? Buffer.buffer(PrivateJson.encodePrettily(json) + "\n") : PrivateJson.toBuffer(json);
     }
 
     private static Answer sized(int status, CharSequence contentType, Buffer body, @Nullable String allowed) {

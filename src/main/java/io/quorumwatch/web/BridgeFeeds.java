@@ -2,6 +2,7 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.Alarm;
 import io.quorumwatch.time.Timers;
@@ -10,7 +11,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -41,7 +41,7 @@ final class BridgeFeeds {
     Future<Buffer> poll(String agent, Buffer addresses) {
         Feed feed = feeds.computeIfAbsent(agent, Feed::new);
         feed.expiry.setIn(LEASE);
-        feed.subscribe(addresses.toJsonArray().stream()
+        feed.subscribe(PrivateJson.array(addresses).stream()
                 .map(String::valueOf)
                 .filter(BridgeRelay.RELAYED.asMatchPredicate())
                 .collect(Collectors.toSet()));
@@ -50,7 +50,7 @@ final class BridgeFeeds {
         return batch.size() == MAX_BUFFERED
                 ? Future.failedFuture("the subscriber is too far behind")
                 : vertx.executeBlocking(
-                        () -> Json.encodeToBuffer(
+                        () -> PrivateJson.toBuffer(
                                 batch.stream().map(BridgeFeeds::envelope).toList()),
                         false);
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.PollLoop;
@@ -7,7 +8,6 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.handler.sockjs.BridgeEvent;
 import io.vertx.ext.web.handler.sockjs.SockJSSocket;
@@ -92,15 +92,15 @@ final class BridgeRelay {
     /** After a failure subscribers are disconnected, so that they know that they may have missed messages. */
     private Future<?> poll(String owner, List<String> addresses) {
         return fleet.transport()
-                .request(owner, BridgeFeeds.TOPIC, Json.encodeToBuffer(addresses), TIMEOUT)
-                .compose(batch -> vertx.executeBlocking(batch::toJsonArray, false))
+                .request(owner, BridgeFeeds.TOPIC, PrivateJson.toBuffer(addresses), TIMEOUT)
+                .compose(batch -> vertx.executeBlocking(() -> PrivateJson.array(batch), false))
                 .onSuccess(batch -> batch.forEach(envelope -> deliver((JsonObject) envelope)))
                 .onFailure(failure ->
                         addresses.stream().flatMap(this::sockets).distinct().forEach(SockJSSocket::close));
     }
 
     private void deliver(JsonObject envelope) {
-        Buffer frame = envelope.toBuffer();
+        Buffer frame = PrivateJson.toBuffer(envelope);
         sockets(envelope.getString("address")).filter(writable).forEach(socket -> {
             var unused = socket.write(frame);
         });

@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -35,12 +36,11 @@ record ClusterRequest(String cluster, Part part, MultiMap query) {
     Buffer encode() {
         JsonObject parameters = new JsonObject();
         query.names().forEach(name -> parameters.put(name, query.getAll(name)));
-        return JsonObject.of("cluster", cluster, "part", part.name(), "query", parameters)
-                .toBuffer();
+        return PrivateJson.toBuffer(JsonObject.of("cluster", cluster, "part", part.name(), "query", parameters));
     }
 
     static ClusterRequest decode(Buffer encoded) {
-        JsonObject json = encoded.toJsonObject();
+        JsonObject json = PrivateJson.object(encoded);
         JsonObject parameters = json.getJsonObject("query");
         MultiMap query = MultiMap.caseInsensitiveMultiMap();
         for (String name : parameters.fieldNames()) {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Origin;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Vertx;
@@ -148,7 +149,7 @@ final class EventBridge implements RouteSet {
     private void sendCurrentHealth(BridgeEvent event) {
         JsonObject envelope = JsonObject.of("type", "rec", "address", Addresses.HEALTH, "body", health.report());
         if (translated(event, envelope)) {
-            var unused = event.socket().write(envelope.toBuffer());
+            var unused = event.socket().write(PrivateJson.toBuffer(envelope));
         }
     }
 

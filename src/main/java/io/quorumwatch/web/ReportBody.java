@@ -3,8 +3,8 @@ package io.quorumwatch.web;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.PrivateJson;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
@@ -68,7 +68,7 @@ final class ReportBody {
     private static Written write(ComponentHealth component) {
         Map<String, Object> named = new TreeMap<>();
         named.put(component.name(), JsonForm.ofComponent(component, component.judgedAt()));
-        String text = Json.encode(named);
+        String text = PrivateJson.encode(named);
         int age = text.indexOf(NO_AGE) + NO_AGE.length() - 1;
         return new Written(
                 component,
@@ -77,6 +77,6 @@ final class ReportBody {
     }
 
     private static byte[] encoded(Map<String, Object> json) {
-        return Json.encodeToBuffer(json).getBytes();
+        return PrivateJson.toBuffer(json).getBytes();
     }
 }

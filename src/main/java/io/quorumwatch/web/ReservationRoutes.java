@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.maintenance.ReservationRequest;
 import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.time.AgentClock;
@@ -50,7 +51,7 @@ final class ReservationRoutes implements RouteSet {
         }
         MultiMap query = MultiMap.caseInsensitiveMultiMap()
                 .add("member", request.pathParam("member"))
-                .add(RestartRoute.RESERVE, body.encode());
+                .add(RestartRoute.RESERVE, PrivateJson.encode(body));
         return owner.apply(new ClusterRequest(cluster, ClusterRequest.Part.RESERVATION, query));
     }
 

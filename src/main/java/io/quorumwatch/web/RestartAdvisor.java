@@ -2,6 +2,7 @@ package io.quorumwatch.web;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.restart.RestartFacts;
 import io.quorumwatch.state.Serving;
@@ -38,7 +39,7 @@ public final class RestartAdvisor {
                 MultiMap.caseInsensitiveMultiMap().add("member", member).add(RestartRoute.FACTS, "true");
         return owner.apply(new ClusterRequest(cluster, ClusterRequest.Part.RESTART_ADVICE, query))
                 .compose(response -> {
-                    JsonObject json = response.body().toJsonObject();
+                    JsonObject json = PrivateJson.object(response.body());
                     return json.containsKey("safe")
                             ? Future.succeededFuture(Optional.ofNullable(
                                     JSON.convertValue(json.getMap().get(RestartRoute.FACTS), RestartFacts.class)))

@@ -1,6 +1,7 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.Addresses;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
@@ -18,7 +19,6 @@ import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -127,7 +127,7 @@ final class RestartRoute {
     private Future<Answer> reserve(
             ClusterRequest request, ClusterSnapshot cluster, String member, RestartAdvice advice, Instant now) {
         ReservationRequest wanted =
-                ReservationRequest.parse(new JsonObject(request.query().get(RESERVE)));
+                ReservationRequest.parse(PrivateJson.object(request.query().get(RESERVE)));
         Instant until = now.plus(wanted.length()).truncatedTo(ChronoUnit.SECONDS);
         Reservation claim = Reservation.of(cluster.state(), member, wanted.holder(), now, until);
         return reservations

@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.maintenance.MaintenanceException;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.time.AgentClock;
@@ -11,7 +12,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
@@ -132,10 +132,10 @@ record WriteRequests(
     }
 
     private static JsonObject body(RoutingContext request) {
-        if (request.body().isEmpty() || !(Json.decodeValue(request.body().buffer()) instanceof JsonObject body)) {
+        if (request.body().isEmpty()) {
             throw new DecodeException("not an object");
         }
-        return body;
+        return PrivateJson.object(request.body().buffer());
     }
 
     private void complete(RoutingContext request, Future<Answer> change) {

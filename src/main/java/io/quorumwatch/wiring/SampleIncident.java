@@ -4,6 +4,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
@@ -173,12 +174,16 @@ final class SampleIncident {
             notifier.update(change);
             board.show(change);
             aggregation.health().accept(change);
+            // A subscriber reads it back.
+            var unusedCopy = JsonForm.read(
+                    Incident.class,
+                    PrivateJson.object(PrivateJson.toBuffer(JsonForm.of(change)))
+                            .getMap());
             // What the routes, the journal and a fleet derive from it.
-            var unused = JsonArray.of(
-                            JsonForm.of(health),
-                            board.picture().open().stream().map(JsonForm::of).toList(),
-                            ClusterSummary.of(snapshot(), List.of()))
-                    .encode();
+            var unused = PrivateJson.encode(JsonArray.of(
+                    JsonForm.of(health),
+                    board.picture().open().stream().map(JsonForm::of).toList(),
+                    ClusterSummary.of(snapshot(), List.of())));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify.alertmanager;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Transport;
@@ -41,7 +42,7 @@ record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
 
     private static ActiveAlerts parse(String body) {
         Map<Map<String, ?>, Instant> expiries = new HashMap<>();
-        JsonArray alerts = new JsonArray(body);
+        JsonArray alerts = PrivateJson.array(body);
         for (int i = 0; i < alerts.size(); i++) {
             JsonObject alert = alerts.getJsonObject(i);
             expiries.put(

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify.message;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
@@ -30,7 +31,7 @@ public record EmailIntegration(Email email) implements MessageIntegration {
         // Mailboxes drop a repeated id. That suits a retry or a second agent, but each reminder needs its own.
         Instant changed = occasion == Occasion.REMINDER && !alert.resolved() ? now : alert.firedAt();
         String to = String.join(", ", email.to());
-        return new MailMessage()
+        MailMessage mail = new MailMessage()
                 .setFrom(email.from())
                 .setTo(email.recipient())
                 .setSubject("[" + text.status() + "] "
@@ -44,9 +45,8 @@ public record EmailIntegration(Email email) implements MessageIntegration {
                         id(thread + text.status() + changed + alert.content().at() + body.text()))
                 .addHeader("In-Reply-To", thread)
                 .addHeader("References", thread)
-                .addHeader("Auto-Submitted", "auto-generated")
-                .toJson()
-                .encode();
+                .addHeader("Auto-Submitted", "auto-generated");
+        return PrivateJson.encode(mail.toJson());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorumwatch.notify.pagerduty;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
@@ -15,7 +16,6 @@ import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.PlainText;
 import io.quorumwatch.notify.ReceiverRole;
 import io.quorumwatch.notify.Transport;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class PagerDutyIntegration implements Integration {
 
     @Override
     public Request request(String message, String secret) {
-        return new Request(new JsonObject(message).put("routing_key", secret).encode(), Map.of());
+        return new Request(PrivateJson.encode(PrivateJson.object(message).put("routing_key", secret)), Map.of());
     }
 
     /** PagerDuty allows 120 events per minute. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.simulate.demo;
 
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.simulate.ActiveFault;
 import io.quorumwatch.simulate.Fault;
 import io.quorumwatch.simulate.MemberTruth;
@@ -168,6 +169,6 @@ public final class DemoRoutes {
                 .setStatusCode(status)
                 .putHeader("content-type", "application/json")
                 .putHeader("cache-control", "no-store")
-                .end(body.toBuffer());
+                .end(PrivateJson.toBuffer(body));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.check;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import io.vertx.core.Future;
@@ -97,8 +98,7 @@ public record GrpcCall(
             return new Response(httpStatus == 200 ? 502 : httpStatus, "", null);
         }
         if (!status.equals("0")) {
-            return new Response(
-                    gatewayStatus(status), JsonObject.of("message", error).encode(), null);
+            return new Response(gatewayStatus(status), PrivateJson.encode(JsonObject.of("message", error)), null);
         }
         if (body == null) {
             return new Response(0, "", ScrapeFailure.TOO_LARGE);

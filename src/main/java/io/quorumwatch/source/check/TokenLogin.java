@@ -1,5 +1,6 @@
 package io.quorumwatch.source.check;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbePlan.Request;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
@@ -22,14 +23,13 @@ public record TokenLogin(String path, List<String> after) implements ProbePlan.L
 
     @Override
     public Request request(String user, String password) {
-        return new Request(
-                "login", path, JsonObject.of("name", user, "password", password).encode());
+        return new Request("login", path, PrivateJson.encode(JsonObject.of("name", user, "password", password)));
     }
 
     @Override
     public @Nullable String token(Response response) {
         try {
-            return new JsonObject(response.body()).getString("token");
+            return PrivateJson.object(response.body()).getString("token");
         } catch (DecodeException malformed) {
             return null;
         }

@@ -1,6 +1,6 @@
 package io.quorumwatch.source.rpc;
 
-import io.vertx.core.json.Json;
+import io.quorumwatch.bus.PrivateJson;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -20,7 +20,7 @@ public record Question(String id, String method, List<Object> params) {
     /** The questions as the body of one request; a single one goes without a batch, which not everybody takes. */
     public static String body(List<Question> questions) {
         List<JsonObject> calls = questions.stream().map(Question::json).toList();
-        return Json.encode(calls.size() == 1 ? calls.get(0) : calls);
+        return PrivateJson.encode(calls.size() == 1 ? calls.get(0) : calls);
     }
 
     private JsonObject json() {

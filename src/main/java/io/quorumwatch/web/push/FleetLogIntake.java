@@ -1,5 +1,6 @@
 package io.quorumwatch.web.push;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.logs.LogIntake;
@@ -37,7 +38,7 @@ public final class FleetLogIntake extends VerticleBase implements LogIntake {
         fleet.transport()
                 .respond(
                         ForwardedPush.TOPIC,
-                        (sender, batch) -> receive(batch.toJsonObject()).map(Buffer.buffer()));
+                        (sender, batch) -> receive(PrivateJson.object(batch)).map(Buffer.buffer()));
         return Future.succeededFuture();
     }
 

@@ -1,5 +1,6 @@
 package io.quorumwatch.web.push;
 
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.source.logs.LogIntake;
 import io.quorumwatch.source.logs.PushRelay;
@@ -43,8 +44,8 @@ final class ForwardedPush implements LogIntake.Body {
     }
 
     private Future<?> forward(List<String> lines) {
-        Buffer batch = JsonObject.of("cluster", cluster, "member", member, "lines", String.join("\n", lines))
-                .toBuffer();
+        Buffer batch = PrivateJson.toBuffer(
+                JsonObject.of("cluster", cluster, "member", member, "lines", String.join("\n", lines)));
         List<Future<Buffer>> requests = fleet.watchers(cluster).stream()
                 .map(FleetView.Watcher::agent)
                 .filter(agent -> !failedAgents.contains(agent))
