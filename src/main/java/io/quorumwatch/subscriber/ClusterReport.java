@@ -5,6 +5,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.bus.PrivateJson;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
 import java.util.List;
@@ -89,7 +90,8 @@ public record ClusterReport(
                 : summary.replaceFirst("\\b" + Pattern.quote(Durations.format(durations.downMs())), "");
     }
 
-    JsonObject toJson() {
+    /** Returns a new JSON object with the names and values of the event bus, such as {@code not_serving} and {@code opened_at}. */
+    public JsonObject toJson() {
         JsonObject json = JsonObject.of("watched", watched, "service", service.word(), "status", status.word());
         if (reason != null) {
             json.put("reason", reason);
@@ -99,6 +101,6 @@ public record ClusterReport(
 
     /** The bus copies a body into nested {@code JsonObject}s, and {@link JsonForm} reads maps and lists. */
     private static Map<String, Object> plain(JsonObject json) {
-        return new JsonObject(json.toBuffer()).getMap();
+        return PrivateJson.object(PrivateJson.toBuffer(json)).getMap();
     }
 }

@@ -10,6 +10,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.tracing.TracingPolicy;
 import java.time.Duration;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +62,13 @@ final class ClusterRequest {
             attemptsLeft--;
             pending++;
             nextAttempt.setIn(NEXT_ATTEMPT_AFTER);
-            var unused = sender.apply(new DeliveryOptions().setLocalOnly(local).setSendTimeout(millisLeft))
-                    .onComplete(reply -> onReply(reply, local));
+            // A subscription outlives the request that may have opened it, and would extend that request's trace for
+            // ever.
+            DeliveryOptions options = new DeliveryOptions()
+                    .setLocalOnly(local)
+                    .setSendTimeout(millisLeft)
+                    .setTracingPolicy(TracingPolicy.IGNORE);
+            var unused = sender.apply(options).onComplete(reply -> onReply(reply, local));
         } else if (pending == 0 && notWatched != null) {
             result.tryComplete(notWatched);
         } else if (pending == 0) {

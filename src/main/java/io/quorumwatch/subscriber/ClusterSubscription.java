@@ -62,6 +62,9 @@ public final class ClusterSubscription {
     private boolean faked;
     private volatile boolean closed;
 
+    /** Unlike {@code last}, which is the handler's, it also follows the changes that the handler does not get. */
+    private volatile @Nullable ClusterReport latest;
+
     /** What the handler threw for the current state, if no caller's future has failed with it. */
     private @Nullable Throwable unreported;
 
@@ -101,6 +104,15 @@ public final class ClusterSubscription {
         }
         context.runOnContext(now -> start());
         return this;
+    }
+
+    /**
+     * Returns the current report, without a request. Its reason is {@link ClusterReport#NO_AGENT} before the first report, and once the
+     * subscription has ended. May be called from any thread.
+     */
+    public ClusterReport latest() {
+        ClusterReport report = latest;
+        return report == null || isClosed() ? ClusterReport.unknown(cluster, ClusterReport.NO_AGENT, null) : report;
     }
 
     /** Ends the subscription. May be called from any thread. */
@@ -229,6 +241,7 @@ public final class ClusterSubscription {
     }
 
     private void deliver(ClusterReport report, ClusterMembers members) {
+        latest = report;
         if (!isClosed() && !(report.repeats(last) && members.equals(lastMembers))) {
             last = report;
             lastMembers = members;

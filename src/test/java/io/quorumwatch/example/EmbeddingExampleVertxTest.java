@@ -143,6 +143,7 @@ class EmbeddingExampleVertxTest {
                 + sourceOf(ClusterMonitor.class)
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/StubbedAgentVertxTest.java"))
                 + sourceOf(OrderIntakeVertxTest.class)
+                + sourceOf(ReadinessCheckVertxTest.class)
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftAdapter.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftRoutes.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/JraftAdapter.java"))

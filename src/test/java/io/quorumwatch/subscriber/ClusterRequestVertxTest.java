@@ -10,6 +10,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.tracing.TracingPolicy;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,6 +26,7 @@ class ClusterRequestVertxTest {
 
     private final Vertx vertx = time.vertx();
     private final List<String> asked = new CopyOnWriteArrayList<>();
+    private final List<TracingPolicy> policies = new CopyOnWriteArrayList<>();
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
@@ -54,11 +56,13 @@ class ClusterRequestVertxTest {
 
         assertThat(Waiting.await(result)).isEqualTo(outcome);
         assertThat(asked).startsWith(local).hasSize(attempts);
+        assertThat(policies).as("no request joins a trace").containsOnly(TracingPolicy.IGNORE);
     }
 
     private Future<JsonObject> send(DeliveryOptions options, String local, List<String> others) {
         String agent = options.isLocalOnly() ? local : others.get((asked.size() - 1) % others.size());
         asked.add(agent);
+        policies.add(options.getTracingPolicy());
         return vertx.eventBus().<JsonObject>request(agent, "kv", options).map(reply -> reply.body());
     }
 }
