@@ -65,7 +65,7 @@ class HostMapperTest {
     private static Stream<String> fields(String line) {
         String[] sourceAndContent = line.replaceAll(
                         "(\"(hash|previous|crc32|id|receiver|source|destination)\":)\"[^\"]*\"", "$1")
-                .replaceAll("\\p{XDigit}{6,}", "#")
+                .replaceAll("(?<=[#@:])\\p{XDigit}+\\b", "#")
                 .replaceAll("\\d[\\d.]*", "#")
                 .split("\t", 2);
         return Stream.of(sourceAndContent[1].split("[,\\[\\]{}]", -1)).map(field -> sourceAndContent[0] + " " + field);
