@@ -9,6 +9,8 @@ import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.replay.StoryPromises;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -150,9 +152,11 @@ class IncidentPromisesTest {
         ServicePromises promises = new ServicePromises(recording);
         ReadinessPromise readiness = new ReadinessPromise();
         AgreementPromise agreement = new AgreementPromise();
-        MessagePromises messages = new MessagePromises(config.clusters().stream()
+        List<WatchPlan> plans = config.clusters().stream()
                 .map(cluster -> PROFILES.profile(cluster).plan(cluster))
-                .toList());
+                .toList();
+        MessagePromises messages = new MessagePromises(plans);
+        StoryPromises story = new StoryPromises(plans);
         replay.showHealth(change -> {
             healthChanges.add(change);
             messages.add(change);
@@ -174,6 +178,7 @@ class IncidentPromisesTest {
         replay.showMessages(message -> {
             pinned.add(message);
             trace.add(message);
+            story.add(message);
         });
         replay.showSnapshots(new AnswerPromises()::check);
         replay.showReadings(reading -> {
@@ -225,6 +230,7 @@ class IncidentPromisesTest {
                 readiness.add(incident);
                 agreement.add(incident);
                 messages.add(incident);
+                story.add(incident);
                 unchecked.add(incident);
             }
         });
@@ -238,6 +244,7 @@ class IncidentPromisesTest {
         pinned.verify(recording);
         SCORE.add(recording, messages.verify());
         assertThat(agreement.violations()).as("%s", recording).isEmpty();
+        assertThat(story.violations()).as("%s", recording).isEmpty();
         return Replayed.of(published, healthChanges, adviceChanges);
     }
 

@@ -2,8 +2,10 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.replay.AnswerSheet.Standing;
 import io.quorumwatch.replay.SimulatedWatch.Names;
 import io.quorumwatch.simulate.Fault;
@@ -139,6 +141,20 @@ class RandomFaultsTest {
                 }
             }
         }
+        checkMessages(watch);
+    }
+
+    private void checkMessages(SimulatedWatch watch) {
+        List<WatchPlan> plans = List.of(watch.clusterState().plan());
+        StoryPromises promises = new StoryPromises(plans);
+        ReplayedNotifier notifier = new ReplayedNotifier(SimulatedWatch.START, promises::add);
+        notifier.watch(plans);
+        for (Incident incident : watch.incidents()) {
+            notifier.accept(incident);
+            promises.add(incident);
+        }
+        notifier.finish();
+        assertThat(promises.violations()).as("%s", story).isEmpty();
     }
 
     private static int saidWithin(String condition, Names names) {

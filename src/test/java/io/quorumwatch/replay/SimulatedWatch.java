@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 /** The judges and the incident desk on a simulated committee, its pages and its logs, in virtual time. */
 final class SimulatedWatch extends VirtualWatch {
 
-    private static final Instant START = Instant.parse("2026-11-21T05:46:00Z");
+    static final Instant START = Instant.parse("2026-11-21T05:46:00Z");
 
     private final Deque<CommitteeEvent> said = new ArrayDeque<>();
     private final SimulatedCommittee committee;
