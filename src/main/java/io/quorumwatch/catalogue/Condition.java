@@ -36,8 +36,8 @@ public enum Condition implements ConditionSpec {
             AT_ONCE,
             "a former {term:leader} is unreachable and may still accept writes",
             "Split-brain"),
-    LEADER_CHURN(Concern.LEADER, AT_ONCE, null, "the {term:leader} changes too often", "Split-brain"),
-    OUTAGES_REPEATED(Concern.LEADER, AT_ONCE, null, "short outages keep recurring", "No leader"),
+    LEADER_CHURN(Concern.LEADER, AT_ONCE, null, "the {term:leader} has changed too often", "Split-brain"),
+    OUTAGES_REPEATED(Concern.LEADER, AT_ONCE, null, "there have been repeated short outages", "No leader"),
     ELECTION_FRUITLESS(Concern.LEADER, AT_ONCE, null, "elections keep failing", "No leader"),
     ELECTOR_ABSENT(Concern.LEADER, null, seconds(60), "there is no Elector, so failover is not possible", "Elector"),
     ELECTOR_MULTIPLE(
@@ -45,7 +45,7 @@ public enum Condition implements ConditionSpec {
 
     BOND_MISSING(Concern.BOND, seconds(30), seconds(90), "a {term:member} is missing {term:links}", "Split-brain"),
     PARTITION(Concern.BOND, seconds(10), seconds(30), "the {term:cluster} is partitioned", "Split-brain"),
-    BOND_FLAPPING(Concern.BOND, AT_ONCE, null, "{term:links} are flapping", "Split-brain"),
+    BOND_FLAPPING(Concern.BOND, AT_ONCE, null, "{term:links} have dropped repeatedly", "Split-brain"),
     QUORUM_LOST(Concern.BOND, null, seconds(15), "the {term:cluster} has lost quorum", "Quorum loss"),
     QUORUM_MARGIN(Concern.BOND, seconds(30), null, "one more failure would lose quorum", "Quorum loss"),
     VOTER_UNWATCHED(Concern.BOND, seconds(30), null, "a voter is not watched", "Quorum loss"),
@@ -193,8 +193,8 @@ public enum Condition implements ConditionSpec {
     SYNC_BEHIND(Concern.MEMBER, minutes(2), null, "a {term:member} is behind the chain head", "Node health"),
     LEAD_CHANGE_STUCK(
             Concern.MEMBER, seconds(45), minutes(2), "a {term:leader} handover is stuck", "Preflight and draining"),
-    MEMBER_UNSTABLE(Concern.MEMBER, seconds(150), null, "a {term:member} keeps failing", "Node health"),
-    CRASH_LOOP(Concern.MEMBER, AT_ONCE, AT_ONCE, "a {term:member} keeps restarting", "Crash loop"),
+    MEMBER_UNSTABLE(Concern.MEMBER, seconds(150), null, "a {term:member} has failed repeatedly", "Node health"),
+    CRASH_LOOP(Concern.MEMBER, AT_ONCE, AT_ONCE, "a {term:member} has restarted repeatedly", "Crash loop"),
     RESOURCES_OUTSIDE_BASELINE(
             Concern.MEMBER,
             minutes(5),

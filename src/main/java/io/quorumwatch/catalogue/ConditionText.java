@@ -33,7 +33,7 @@ public final class ConditionText {
     private static final Map<String, String> OF_DERIVED_LINKS = Map.of(
             "partition", "not all {term:members} follow one {term:leader}",
             "bond-missing", "a {term:member} shares no {term:leader} with one of its peers",
-            "bond-flapping", "a {term:member} or one of its peers keeps losing the {term:leader}");
+            "bond-flapping", "a {term:member} or one of its peers has lost the {term:leader} repeatedly");
 
     private final WatchPlan plan;
 

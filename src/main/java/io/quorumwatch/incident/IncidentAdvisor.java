@@ -1,5 +1,9 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.incident.summary.MessageComposer;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -117,7 +121,7 @@ public final class IncidentAdvisor {
                 new Matches(new Scene(file, proposal, firing, published, impact, facts, fenced, now), procedures);
         RestartApprovals approvals =
                 new RestartApprovals(file.state(), file.verdicts()::all, matches.situations(), dcs, now);
-        List<Situation> situations = matches.withSteps(approvals);
+        List<Situation> situations = matches.withSteps(approvals, subjectsOfTitle(matches, published, impact, facts, now));
         Verdict outage = active.stream()
                 .filter(verdict -> Condition.CLUSTER_NOT_READY.isOf(verdict) && !notReady.isEmpty())
                 .findFirst()
@@ -134,6 +138,34 @@ public final class IncidentAdvisor {
         boolean changed = !choices.isEmpty() && !choices.equals(chosen);
         choices = chosen;
         return new Advice(situations, ranked, changed);
+    }
+
+    /** The title does not depend on the steps, so a draft of the incident shows whom it will name. */
+    private List<String> subjectsOfTitle(
+            Matches matches,
+            List<IncidentCondition> published,
+            @Nullable Impact impact,
+            List<IncidentFact> facts,
+            Instant now) {
+        String watched = file.plan().watched();
+        Incident draft = new Incident(
+                watched,
+                Incident.idOf(watched, now),
+                IncidentState.OPENED,
+                now,
+                now,
+                null,
+                Severity.WARNING,
+                published,
+                List.of(),
+                null,
+                impact,
+                null,
+                facts,
+                null,
+                null,
+                matches.situations());
+        return new MessageComposer(new IncidentSummary(draft, file.plan())).subjectsOfTitle();
     }
 
     /** Returns the stopped members with a fence. Their stop is no fault, so no cause may explain it, and no step may start them. */

@@ -247,7 +247,7 @@ class DeclarativeRulesTest {
         assertThat(plan.text().summary("bond-flapping", "a"))
                 .isEqualTo(
                         base.equals("netsy")
-                                ? "a node or one of its peers keeps losing the Primary"
+                                ? "a node or one of its peers has lost the Primary repeatedly"
                                 : links + " are flapping");
         assertThat(plan.catalogue().conditions())
                 .allSatisfy(condition -> assertThat(

@@ -96,7 +96,7 @@ class RecordedMessagesTest {
         List<String> sent = messagesOf("recordings/nomad/leaders-panic");
 
         assertThat(sent.get(0)).contains("Start nomad-2.global");
-        assertThat(sent.get(1)).contains("is down: several servers are restarting again and again");
+        assertThat(sent.get(1)).contains("is down: several servers restarted repeatedly");
     }
 
     @Test

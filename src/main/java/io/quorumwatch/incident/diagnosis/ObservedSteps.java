@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import java.util.Comparator;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.bus.Prose;
@@ -20,7 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Keeps guesses out of the step of a situation. A finding keeps its remedy if it is proven, if a user wrote that, or if that checks what
- * was seen. Otherwise the step is the host and process of each member that does not respond, or else the members' logs.
+ * was seen. Otherwise the step is the host and process of each member that does not respond, or else the members' logs. If
+ * that concerns no member of the title, the step begins with those of the title.
  */
 record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
 
@@ -55,15 +57,54 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
     private static final Set<Aspect> SUBSYSTEMS =
             Set.of(Aspect.NETWORK, Aspect.DISK, Aspect.CPU, Aspect.CLOCK, Aspect.PROCESS);
 
+    private static final String SILENT = "unknown.silent";
+
     /**
-     * Returns the finding itself, or one with the step for each member concerned.
+     * Returns the findings with their steps.
      *
      * @param leaderless the running majority, if it has no leader
+     * @param titled the members or links that the title is about
      */
-    Stream<Candidate> of(Candidate finding, List<String> leaderless) {
-        if (finding.isProven()
+    List<Candidate> of(List<Candidate> group, List<String> leaderless, List<String> titled) {
+        List<Candidate> steps =
+                group.stream().flatMap(each -> of(each, leaderless)).toList();
+        List<MemberCase> named = members(titled.stream().flatMap(ObservedSteps::ends).distinct());
+        if (named.isEmpty() || group.stream().anyMatch(this::keepsItsStep) || !inspectOnlyOthers(steps, named)) {
+            return steps;
+        }
+        Candidate first = group.get(0);
+        Stream<Candidate> ofTitle = named.stream()
+                .sorted(Comparator.comparing(MemberCase::answers))
+                .map(member -> withStep(first, stepFor(member, first)));
+        // A check of something that was seen stays in the full procedure.
+        Stream<Candidate> checks = group.stream().filter(this::checksWhatWasSeen).map(this::withNamedLinks);
+        return Stream.concat(ofTitle, checks).toList();
+    }
+
+    static boolean checksAbsentMember(Candidate finding) {
+        return finding.step().remedy().equals(SILENT);
+    }
+
+    private boolean keepsItsStep(Candidate finding) {
+        return finding.isProven()
                 || file.runbook().isCustom(finding.step().remedy())
-                || file.members().isEmpty()) {
+                || file.members().isEmpty();
+    }
+
+    /** A step that does more than inspect may protect something, and so is never moved. */
+    private boolean inspectOnlyOthers(List<Candidate> steps, List<MemberCase> named) {
+        List<Action> actions = steps.stream()
+                .flatMap(each -> renderer.actionsOf(each).stream())
+                .toList();
+        List<MemberCase> inspected = members(actions.stream().flatMap(action -> action.members().stream()));
+        return actions.stream().allMatch(action -> action.kind() == Action.Kind.INSPECT)
+                && !inspected.isEmpty()
+                && inspected.stream().noneMatch(named::contains);
+    }
+
+    /** Returns the finding itself, or one with the step for each member concerned. */
+    private Stream<Candidate> of(Candidate finding, List<String> leaderless) {
+        if (keepsItsStep(finding)) {
             return Stream.of(finding);
         }
         if (checksWhatWasSeen(finding)) {
@@ -120,7 +161,10 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
                 : finding;
     }
 
-    /** The members that the finding names, unless they all serve while others fail. Without either, the leader, and last all members. */
+    /**
+     * The members that the finding names, unless they all serve while others fail. Without either, those that lack a link, then the leader,
+     * and last all members.
+     */
     private List<MemberCase> concerned(Candidate finding, List<String> leaderless) {
         List<MemberCase> named = members(finding.subjects().flatMap(ObservedSteps::ends));
         List<MemberCase> failing = file.committee().stream()
@@ -133,6 +177,7 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
                                 .toList(),
                         failing,
                         named,
+                        lackingLinks(),
                         members(file.leaders().stream()),
                         List.copyOf(file.committee()))
                 .filter(members -> !members.isEmpty())
@@ -140,11 +185,24 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
                 .orElseGet(() -> List.copyOf(file.members()));
     }
 
+    /** The followers that lack a link. Their leader is a suspect only if several of them have lost it. */
+    private List<MemberCase> lackingLinks() {
+        List<Link> missing = file.state().picture(now).links().missing();
+        List<String> leaders = file.leaders();
+        List<Link> toLeader = missing.stream()
+                .filter(link -> link.ends().stream().anyMatch(leaders::contains))
+                .toList();
+        return members((toLeader.isEmpty() ? missing : toLeader).stream()
+                .flatMap(link -> link.ends().stream())
+                .filter(end -> toLeader.size() > 1 || !leaders.contains(end))
+                .distinct());
+    }
+
     private static Step stepFor(MemberCase member, Candidate finding) {
         boolean late = finding.is(Cause.MEMBER_STARVED)
                 && member.name().equals(finding.id().subject());
         boolean runs = member.answers() || member.look().isUnusable() || ProcessFacts.listensWithoutJoining(member);
-        return Step.of(runs && !late ? "unknown.responding" : "unknown.silent", member);
+        return Step.of(runs && !late ? "unknown.responding" : SILENT, member);
     }
 
     private static Candidate withStep(Candidate finding, Step step) {

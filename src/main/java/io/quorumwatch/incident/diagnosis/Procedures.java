@@ -66,12 +66,14 @@ public final class Procedures {
         return compose(group, noted, List.of(), approvals);
     }
 
-    /** Returns the procedure of a situation, which guesses nothing. It begins with the logs of a running majority that has no leader. */
+    /**
+     * Returns the procedure of a situation, which guesses nothing. It includes the logs of a running majority that has no leader.
+     *
+     * @param titled the members or links that the message's title is about; empty if another situation gives the message its step
+     */
     public Procedure writeObserved(
-            List<Candidate> group, List<Verdict> noted, List<String> leaderless, RestartApprovals approvals) {
-        ObservedSteps steps = new ObservedSteps(file, renderer, now);
-        return compose(
-                group.stream().flatMap(each -> steps.of(each, leaderless)).toList(), noted, leaderless, approvals);
+            List<Candidate> group, List<Verdict> noted, List<String> leaderless, List<String> titled, RestartApprovals approvals) {
+        return compose(new ObservedSteps(file, renderer, now).of(group, leaderless, titled), noted, leaderless, approvals);
     }
 
     private Procedure compose(
@@ -81,8 +83,8 @@ public final class Procedures {
         Candidate first = ordered.get(0);
         Instruction own = approved(shown(ordered, noted), first.step(), approvals);
         Instruction logs = logsBefore(own, leaderless);
-        Instruction whole = Instruction.join(List.of(logs, whole(ordered, noted)));
-        Instruction shown = Instruction.join(List.of(logs, own));
+        Instruction whole = inOrder(first, logs, whole(ordered, noted));
+        Instruction shown = inOrder(first, logs, own);
         List<Action> rest = whole.actions().stream()
                 .filter(action -> !shown.actions().contains(action))
                 .map(action -> action.restarts()
@@ -109,6 +111,11 @@ public final class Procedures {
                         rest),
                 isDisruptive(whole),
                 whole.restarts());
+    }
+
+    /** The majority's logs come first, unless all that is known is that a member does not respond. */
+    private static Instruction inOrder(Candidate first, Instruction logs, Instruction own) {
+        return Instruction.join(ObservedSteps.checksAbsentMember(first) ? List.of(own, logs) : List.of(logs, own));
     }
 
     /** Their logs say why they elect nobody. Nothing may delay fencing, though. */
@@ -266,7 +273,7 @@ public final class Procedures {
     }
 
     private Remedy remedy(Candidate finding) {
-        return finding.mayAct() ? renderer.select(finding.step()) : renderer.selectCheck(finding.step());
+        return renderer.select(finding);
     }
 
     /** The detail {@code kept_stopped} lets a note that starts absent members except those which another step keeps stopped. */

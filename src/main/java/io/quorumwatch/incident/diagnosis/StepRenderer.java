@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.runbook.Remedy;
@@ -46,12 +47,22 @@ final class StepRenderer {
     }
 
     /** The first check among the remedies of the step, or the general one, which refers to the runbook. */
-    Remedy selectCheck(Step step) {
+    private Remedy selectCheck(Step step) {
         return alternatives(step)
                 .filter(remedy -> !remedy.check().isEmpty())
                 .findFirst()
                 .map(Remedy::onlyCheck)
                 .orElseGet(() -> general(step));
+    }
+
+    /** The remedy of a finding: its whole one if it may act, or else only its check. */
+    Remedy select(Candidate finding) {
+        return finding.mayAct() ? select(finding.step()) : selectCheck(finding.step());
+    }
+
+    /** What a message would ask for first. */
+    List<Action> actionsOf(Candidate finding) {
+        return render(select(finding).firstStep(), finding.step()).actions();
     }
 
     Instruction render(Step step) {

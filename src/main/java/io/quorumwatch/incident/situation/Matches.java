@@ -62,8 +62,13 @@ public final class Matches {
                 .toList();
     }
 
-    /** The situations with the steps that restart advice allows. */
-    public List<Situation> withSteps(RestartApprovals approvals) {
+    /**
+     * The situations with the steps that restart advice allows.
+     *
+     * @param titled the members or links that the message's title is about
+     */
+    public List<Situation> withSteps(RestartApprovals approvals, List<String> titled) {
+        Situation leading = Situation.leading(situations, scene.published());
         boolean explained = situations.stream().anyMatch(each -> each.proven() && each.explainsOutage());
         List<String> leaderless = explained ? List.of() : scene.leaderlessMajority();
         return IntStream.range(0, matches.size())
@@ -73,6 +78,7 @@ public final class Matches {
                             match.findings(),
                             match.noted(),
                             match.explainsOutage() ? leaderless : List.of(),
+                            situations.get(index).equals(leading) ? titled : List.of(),
                             approvals);
                     return situations.get(index).withStep(procedure.text(), procedure.first(), procedure.disruptive());
                 })

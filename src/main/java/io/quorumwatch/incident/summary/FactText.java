@@ -44,10 +44,10 @@ record FactText(Incident incident, String leader) {
                 .toList();
     }
 
-    Stream<String> nodes() {
+    Stream<Clause> nodes() {
         return facts(OF_NODES)
-                .map(fact -> "the Kubernetes node " + fact.detail() + " of " + Prose.list(fact.members())
-                        + (fact.kind() == Kind.NODE_DELETED ? " was deleted" : " is not ready"));
+                .map(fact -> new Clause("the Kubernetes node " + fact.detail() + " of " + Prose.list(fact.members())
+                        + (fact.kind() == Kind.NODE_DELETED ? " was deleted" : " is not ready"), fact.members()));
     }
 
     String addressChange() {
@@ -125,18 +125,12 @@ record FactText(Incident incident, String leader) {
         return "";
     }
 
+    /** The later leader can be the stray one, so none is called the new one. */
     private String rivals(IncidentFact fact) {
         if (fact.detail() != null) {
             return fact.detail() + ", but the agent cannot tell which side is the cluster";
         }
-        if (fact.peers().isEmpty()) {
-            return Prose.list(fact.members()) + " each claim to be the " + leader;
-        }
-        List<String> newer = fact.members().stream()
-                .filter(member -> !fact.peers().contains(member))
-                .toList();
-        return Prose.list(newer) + " is the new " + leader + ", while " + Prose.list(fact.peers())
-                + " still claims to lead";
+        return Prose.list(fact.members()) + " each claim to be the " + leader;
     }
 
     String failovers() {

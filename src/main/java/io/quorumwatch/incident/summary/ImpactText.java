@@ -33,8 +33,8 @@ record ImpactText(Impact impact, ServiceNeeds.Kind needs) {
     }
 
     /** For example, "m1 and m2 are down". In an outage every member fails, so those that only lack a leader or a quorum are left out. */
-    String members(Set<String> except) {
-        List<String> clauses = new ArrayList<>();
+    Clause members(Set<String> except) {
+        List<Clause> clauses = new ArrayList<>();
         for (Serving.Reason reason : Serving.Reason.values()) {
             List<String> names = impact.members().keySet().stream()
                     .filter(name -> !except.contains(name)
@@ -43,10 +43,10 @@ record ImpactText(Impact impact, ServiceNeeds.Kind needs) {
             boolean absent = reason == Serving.Reason.DOWN || reason == Serving.Reason.UNKNOWN;
             boolean own = quorum().isEmpty() && reason != Serving.Reason.NO_LEADER;
             if (!names.isEmpty() && (absent || own || impact.service() != Service.NOT_SERVING)) {
-                clauses.add(describe(reason, names));
+                clauses.add(new Clause(describe(reason, names), names));
             }
         }
-        return String.join(", and ", clauses);
+        return Clause.join(clauses);
     }
 
     private static String describe(Serving.Reason reason, List<String> names) {

@@ -127,6 +127,11 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
                 || (plan != null && Runbook.of(plan.catalogue()).isDataAtRisk(condition));
     }
 
+    /** Whether the condition can be the reason why a cluster that still responds may serve wrong data. */
+    boolean canRiskData(String condition) {
+        return threatensData(condition) || (!STATED_BY_FACTS.contains(condition) && canStopService(condition));
+    }
+
     boolean canStopService(String condition) {
         return plan == null
                 || STATED_BY_FACTS.contains(condition)
@@ -214,12 +219,16 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return new FactText(incident, plan == null ? "leader" : plan.catalogue().term("leader"));
     }
 
-    String describe(String key, List<IncidentCondition> conditions) {
-        List<String> subjects = conditions.stream()
+    static List<String> subjectsOf(String key, List<IncidentCondition> conditions) {
+        return conditions.stream()
                 .filter(each -> each.condition().equals(key))
                 .flatMap(each -> Stream.ofNullable(each.subject()))
                 .sorted()
                 .toList();
+    }
+
+    String describe(String key, List<IncidentCondition> conditions) {
+        List<String> subjects = subjectsOf(key, conditions);
         return Prose.about(
                 plan == null
                         ? key

@@ -34,12 +34,14 @@ public final class MessageComposer {
     private final Incident incident;
     private final Observations observations;
     private final Situation leading;
+    private final Faults faults;
 
     public MessageComposer(IncidentSummary summary) {
         this.summary = summary;
         incident = summary.incident();
         observations = new Observations(summary);
         leading = summary.leading();
+        faults = new Faults(summary);
     }
 
     /** Returns the message. The note is the notifier's own sentence about the alert, and may be empty. */
@@ -60,11 +62,16 @@ public final class MessageComposer {
             sentences.add(incident.resolution() == Resolution.REMOVED ? "" : pastFaults(summary.pastSymptom()));
         } else {
             String fault = mainFault();
-            sentences.add(title(impact(true), fault) + ".");
-            sentences.add(also(otherFaults(Integer.MAX_VALUE)));
-            sentences.addAll(context(""));
+            boolean apart = faults.isBesideRiskToData();
+            List<Clause> others = otherFaults(Integer.MAX_VALUE);
+            sentences.add(title(impact(true), apart ? "" : headline()) + ".");
+            sentences.add(apart ? Prose.sentence(fault) : "");
+            sentences.add(also(others));
+            sentences.addAll(context("", unnamedAbsences(others)));
             Stream.concat(
-                            observations.except(titled()).stream(),
+                            observations.except(faults.titled()).stream()
+                                    .filter(clause -> !isStatedAsAbsent(clause))
+                                    .map(Clause::text),
                             Stream.of(seen.error(), seen.failure(), seen.certificateError()))
                     .filter(clause -> !clause.equals(fault))
                     .map(Prose::sentence)
@@ -77,14 +84,16 @@ public final class MessageComposer {
     }
 
     /**
-     * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so is the step.
+     * Returns the message without what the reader has from the previous one. A threat to data is always repeated, and so are the absent
+     * voters of an outage and the step.
      *
      * @param standsAlone whether it starts a thread, and so must leave out nothing
      */
     public Message composeUpdate(String note, Incident previous, boolean standsAlone) {
         IncidentSummary before = new IncidentSummary(previous, summary.plan());
         if (incident.resolved()) {
-            String fault = new MessageComposer(before).mainFault();
+            Faults last = new Faults(before);
+            String fault = last.isBesideRiskToData() ? "" : last.main().text();
             return resolution(note, fault.isEmpty() ? "" : "The alert was: " + fault + ".");
         }
         Message message = report(note, before.service() != Service.SERVING);
@@ -94,13 +103,13 @@ public final class MessageComposer {
             return message;
         }
 
-        List<String> kept =
-                summary.dataConditions().findAny().isPresent() || !hasRoomForFault() ? essentialFacts() : List.of();
         List<String> facts = new ArrayList<>(message.facts());
-        facts.removeIf(fact -> !standsAlone && earlier.facts().contains(fact) && !kept.contains(fact));
-        facts.removeIf(fact -> !standsAlone
-                && fact.equals(pastOutage())
-                && before.durations().outages() == summary.durations().outages());
+        // The facts can say why a more severe alert cannot wait.
+        if (!standsAlone && rise <= 0) {
+            boolean sameOutages = before.durations().outages() == summary.durations().outages();
+            facts.removeIf(fact -> earlier.facts().contains(fact) && !isAlwaysRepeated(fact, message.title()));
+            facts.removeIf(fact -> sameOutages && fact.equals(pastOutage()));
+        }
 
         if (rise != 0 && message.title().equals(earlier.title())) {
             facts.add("The severity " + (rise > 0 ? "rose" : "fell") + " from "
@@ -108,6 +117,18 @@ public final class MessageComposer {
                     + summary.facts().time(incident.openedAt()) + ".");
         }
         return new Message(message.title(), facts, message.step(), message.details());
+    }
+
+    private boolean isAlwaysRepeated(String fact, String title) {
+        boolean keepsFaults = summary.dataConditions().findAny().isPresent() || !isFaultInTitle();
+        return (keepsFaults && essentialFacts(otherFaults(MAX_OTHER_FAULTS)).contains(fact))
+                || faults.absentVoters().stream()
+                        .anyMatch(voter -> Prose.mentions(fact, voter) && !Prose.mentions(title, voter));
+    }
+
+    /** The members or links that the title's fault is about. */
+    public List<String> subjectsOfTitle() {
+        return faults.main().members();
     }
 
     /** Whether the open incident only waits for its recovery period: every member serves, no fault is left, and no data was lost. */
@@ -137,36 +158,78 @@ public final class MessageComposer {
         return first == null ? leading.next() : first.text();
     }
 
-    /** The risks to data that the title does not name, and then up to this many further situations. */
-    private List<String> otherFaults(int limit) {
-        List<String> data = summary.dataConditions().toList();
-        Predicate<Situation> aboutData =
-                each -> each.urgent() || each.explains().stream().anyMatch(data::contains);
-        String main = mainFault();
-        return Stream.of(
-                        data.stream().filter(key -> !summary.isInTitle(key)).map(this::describeRiskToData),
-                        Stream.ofNullable(leading.title()),
-                        summary.further().stream().filter(aboutData).map(Situation::title),
-                        summary.further().stream()
-                                .filter(aboutData.negate())
-                                .limit(limit)
-                                .map(Situation::title))
-                .flatMap(clauses -> clauses)
-                .filter(clause -> !main.equals(clause))
-                .distinct()
+    private String mainFault() {
+        return faults.main().text();
+    }
+
+    /** The main fault, and the absent voters that the title adds to it. */
+    private String headline() {
+        return withMainFault(absencesInTitle());
+    }
+
+    private String withMainFault(List<Clause> added) {
+        return Clause.join(Stream.concat(Stream.of(faults.main()), added.stream()).toList())
+                .text();
+    }
+
+    /** The reader may have known of a crash loop for long, and would take the title of its outage for the same news. */
+    private List<Clause> absencesInTitle() {
+        if (!leading.cause().equals(Condition.CRASH_LOOP.key()) || !mainFault().equals(leading.title())) {
+            return List.of();
+        }
+        List<Clause> absences = faults.absencesBeyond(List.of(faults.main()));
+        return fits(title(state(), withMainFault(absences))) ? absences : List.of();
+    }
+
+    private List<Clause> otherFaults(int limit) {
+        List<Clause> inTitle = absencesInTitle();
+        return faults.others(limit).stream()
+                .filter(clause -> !inTitle.contains(clause))
                 .toList();
     }
 
-    private String describeRiskToData(String condition) {
-        boolean present = incident.conditions().stream()
-                .anyMatch(each -> each.condition().equals(condition) && each.firing() && !each.recovering());
-        String reading = summary.describe(condition, incident.conditions());
-        if (present) {
-            return reading;
+    /** The absent voters that neither the title nor these further faults name. */
+    private Clause unnamedAbsences(List<Clause> others) {
+        return Clause.join(faults.absencesBeyond(Stream.of(List.of(faults.main()), absencesInTitle(), others)
+                .flatMap(List::stream)
+                .toList()));
+    }
+
+    /** Whether the clause is only about absent voters, which the title or a fact of their own names. */
+    private boolean isStatedAsAbsent(Clause clause) {
+        return !clause.members().isEmpty()
+                && (faults.absentVoters().containsAll(clause.members())
+                        || faults.absencesBeyond(List.of(faults.main())).contains(clause));
+    }
+
+    private boolean isFaultInTitle() {
+        return fits(title(state(), mainFault())) && !faults.isBesideRiskToData();
+    }
+
+    /** The faults that the title does not have. */
+    private List<String> essentialFacts(List<Clause> others) {
+        return List.of(isFaultInTitle() ? "" : Prose.sentence(mainFault()), also(others));
+    }
+
+    /** The facts, the most useful first. Absent voters that would be cut off join the further faults, or else become the last fact. */
+    private List<String> facts(String note) {
+        List<Clause> others = otherFaults(MAX_OTHER_FAULTS);
+        Clause absences = unnamedAbsences(others);
+        List<String> facts = Stream.concat(essentialFacts(others).stream(), context(note, absences).stream())
+                .filter(fact -> !fact.isEmpty())
+                .collect(Collectors.toCollection(ArrayList::new));
+        String absent = Prose.sentence(absences.text());
+        if (facts.indexOf(absent) < Message.MAX_FACTS) {
+            return facts;
         }
-        return Condition.isLossOfData(condition)
-                ? "an earlier reading showed that " + reading
-                : "the reading \"" + reading + "\" has cleared, but data may still be at risk";
+        facts.remove(absent);
+        if (others.isEmpty()) {
+            facts.add(Message.MAX_FACTS - 1, absent);
+        } else {
+            List<Clause> all = Stream.concat(others.stream(), Stream.of(absences)).toList();
+            facts.set(facts.indexOf(also(others)), also(all));
+        }
+        return facts;
     }
 
     private String title(String impact, String fault) {
@@ -177,26 +240,16 @@ public final class MessageComposer {
         return impact + (serving ? ", but " : ": ") + fault;
     }
 
-    private boolean hasRoomForFault() {
-        return fits(title(state(), mainFault()));
-    }
-
     private static boolean fits(String title) {
         return title.chars().map(character -> character < 0x80 ? 1 : 3).sum() <= Message.MAX_TITLE_BYTES;
     }
 
-    /** The faults that the title has no room for. */
-    private List<String> essentialFacts() {
-        return List.of(hasRoomForFault() ? "" : Prose.sentence(mainFault()), also(otherFaults(MAX_OTHER_FAULTS)));
-    }
-
     /** Only a reader who knows of the outage reads "serving again" beside a fault. For any other, the two would contradict each other. */
     private Message report(String note, boolean knowsOfOutage) {
-        String fault = hasRoomForFault() ? mainFault() : summary.service() == Service.SERVING ? "it has a fault" : "";
+        String fault = isFaultInTitle() ? headline() : summary.service() == Service.SERVING ? "it has a fault" : "";
         String detailed = impact(knowsOfOutage || fault.isEmpty());
         String impact = fits(title(detailed, fault)) ? detailed : state();
-        List<String> facts = new ArrayList<>(essentialFacts());
-        facts.addAll(context(note));
+        List<String> facts = new ArrayList<>(facts(note));
         facts.add(impact.equals(state()) ? pastOutage() : "");
         facts.add(observations.effectOn(leading));
         String label = step().equals(summary.nextSteps()) ? "Details" : "Full procedure";
@@ -208,7 +261,7 @@ public final class MessageComposer {
     }
 
     /** The sentences that may fill the remaining room, the most useful first. What merely follows from a proven fault is left out. */
-    private List<String> context(String note) {
+    private List<String> context(String note, Clause absences) {
         FactText seen = summary.facts();
         String fault = mainFault();
         boolean serving = summary.service() == Service.SERVING;
@@ -216,7 +269,8 @@ public final class MessageComposer {
         boolean ownError = leading.subjects().equals(seen.members(Kind.ERROR));
         boolean leadershipMatters = (summary.quorum().isEmpty() || serving)
                 && (!explained || seen.has(Kind.NO_LEADER) || (leading.urgent() && seen.has(Kind.LEADING)));
-        List<String> observed = explained ? observations.independentOf(titled()) : observations.except(titled());
+        Set<String> titled = faults.titled();
+        List<Clause> observed = explained ? observations.independentOf(titled) : observations.except(titled);
         return Stream.of(
                         seen.has(Kind.AGENT_OVERLOADED)
                                 ? "The agent is short of CPU, which can make its requests time out."
@@ -227,10 +281,12 @@ public final class MessageComposer {
                         explained ? "" : Prose.sentence(seen.certificateError()),
                         !explained || ownError ? Prose.sentence(seen.error()) : "",
                         summary.quorum(),
+                        Prose.sentence(absences.text()),
                         observed.stream()
-                                .filter(clause -> !clause.equals(fault))
+                                .filter(clause -> !clause.text().equals(fault))
                                 .findFirst()
-                                .map(Prose::sentence)
+                                .filter(clause -> !isStatedAsAbsent(clause))
+                                .map(clause -> Prose.sentence(clause.text()))
                                 .orElse(""),
                         ownFact(),
                         summary.durations().outages() > 1 ? "" : note,
@@ -246,14 +302,6 @@ public final class MessageComposer {
         boolean guess = leading.title() == null && SituationTable.mayGuess(leading.row());
         boolean custom = plan != null && Runbook.of(plan.catalogue()).isCustom(leading.cause());
         return guess && !custom ? "" : Objects.requireNonNullElse(leading.fact(), "");
-    }
-
-    /** The members that a title is about. */
-    private Set<String> titled() {
-        return Stream.concat(Stream.of(leading), summary.further().stream())
-                .filter(each -> each.title() != null)
-                .flatMap(each -> each.subjects().stream())
-                .collect(Collectors.toSet());
     }
 
     private String outageStart() {
@@ -274,67 +322,6 @@ public final class MessageComposer {
         return summary.service() == Service.SERVING && durations.downMs() > 0
                 ? "Earlier, " + durations.describeOutages(incident.watched())
                 : "";
-    }
-
-    /** The row's title. Without one, it is what is seen of the members, or else the most severe condition that the row accounts for. */
-    private String mainFault() {
-        String own = leading.title();
-        if (own != null && mayExplainImpact()) {
-            return own;
-        }
-        Set<String> others = new HashSet<>(titled());
-        Situation.of(incident).stream()
-                .filter(each -> leading.explainsOutage() && each.proven() && !each.explainsOutage())
-                .forEach(each -> others.addAll(each.subjects()));
-        leading.subjects().forEach(others::remove);
-        Optional<String> observed =
-                observations.except(others).stream().findFirst().map(this::aboutMemberOfStep);
-        List<String> unstated = summary.unstatedSymptoms()
-                .filter(each -> leading.explains().isEmpty() || leading.explains(each))
-                .map(IncidentCondition::condition)
-                .toList();
-        if (!mayExplainImpact()) {
-            return observed.orElseGet(this::lastResort);
-        }
-        // A row about a condition states that, whatever else is seen.
-        return (unstated.contains(leading.cause()) ? Optional.of(describe(leading.cause())) : observed)
-                .or(() -> unstated.stream().findFirst().map(this::describe))
-                .orElseGet(this::lastResort);
-    }
-
-    /** While the cluster serves, the last row's step is about the one member that dropped out. The title must not name only others. */
-    private String aboutMemberOfStep(String clause) {
-        List<String> dropped = incident.conditions().stream()
-                .filter(each -> each.firing() && each.condition().equals(Condition.MEMBER_NOT_SERVING.key()))
-                .flatMap(each -> Stream.ofNullable(each.subject()))
-                .toList();
-        Impact impact = incident.impact();
-        boolean aboutOthers = leading.row().equals("observed")
-                && impact != null
-                && impact.service() == Service.SERVING
-                && dropped.size() == 1
-                && !impact.members().isEmpty()
-                && !impact.members().containsKey(dropped.get(0));
-        return aboutOthers ? dropped.get(0) + " failed to serve its clients earlier" : clause;
-    }
-
-    private String lastResort() {
-        String leadership = summary.facts().leadership();
-        return leadership.isEmpty()
-                ? summary.statedByImpact().map(this::describe).orElse("")
-                : leadership;
-    }
-
-    /** The title of an outage gives a reason, so a situation that cannot stop the service is only a further fault. */
-    private boolean mayExplainImpact() {
-        return summary.service() != Service.NOT_SERVING
-                || leading.urgent()
-                || leading.explainsOutage()
-                || leading.explains().stream().anyMatch(summary::canStopService);
-    }
-
-    private String describe(String condition) {
-        return summary.describe(condition, summary.symptoms());
     }
 
     private String state() {
@@ -394,16 +381,16 @@ public final class MessageComposer {
                 .map(key -> summary.describe(key, incident.conditions()))
                 .toList();
         String members = observations.past();
-        String faults = losses.isEmpty()
+        String past = losses.isEmpty()
                 ? (members.isEmpty() && summary.durations().downMs() == 0 ? lastFault : members)
                 : members + " The alert was: " + String.join("; ", losses) + ".";
         if (losses.isEmpty() && summary.hadSplit()) {
-            faults += " Writes that only one side of the split accepted may be lost.";
+            past += " Writes that only one side of the split accepted may be lost.";
         }
-        return (faults + " " + summary.facts().outcome()).strip();
+        return (past + " " + summary.facts().outcome()).strip();
     }
 
-    private static String also(List<String> faults) {
-        return faults.isEmpty() ? "" : "Also, " + String.join("; ", faults) + ".";
+    private static String also(List<Clause> others) {
+        return others.isEmpty() ? "" : others.stream().map(Clause::text).collect(Collectors.joining("; ", "Also, ", "."));
     }
 }

@@ -28,7 +28,7 @@ record Observations(IncidentSummary summary) {
                 // One that was removed has never returned.
                 .filter(member -> plan == null || plan.knows(member))
                 .toList();
-        return (clause(restarted, " restarted.", " restarted.")
+        return (Clause.of(restarted, " restarted.", " restarted.").text()
                         + (unreachable.isEmpty()
                                 ? ""
                                 : " The agent could not reach " + Prose.list(unreachable) + " for a while."))
@@ -64,40 +64,41 @@ record Observations(IncidentSummary summary) {
     }
 
     /** What a fault of these members cannot have led to: the absence of other members, and in an outage their links. */
-    List<String> independentOf(Set<String> faulty) {
+    List<Clause> independentOf(Set<String> faulty) {
         Set<String> named = new HashSet<>(faulty);
         boolean aboutMembers = !named.isEmpty();
-        List<String> clauses = absences(named);
+        List<Clause> clauses = absences(named);
         clauses.add(
                 aboutMembers
                                 && summary.service() == Impact.Service.NOT_SERVING
                                 && summary.quorum().isEmpty()
                         ? links(named)
-                        : "");
-        return clauses.stream().filter(clause -> !clause.isEmpty()).toList();
+                        : Clause.NONE);
+        return clauses.stream().filter(Clause::isPresent).toList();
     }
 
-    private List<String> absences(Set<String> named) {
-        List<String> clauses = new ArrayList<>(summary.facts().nodes().toList());
+    /** The members that do not respond, except for the named ones, to which it adds them. A clause may be empty. */
+    List<Clause> absences(Set<String> named) {
+        List<Clause> clauses = new ArrayList<>(summary.facts().nodes().toList());
         int afterNodes = clauses.size();
         named.addAll(members(Kind.NODE_DELETED));
         named.addAll(members(Kind.NODE_NOT_READY));
         clauses.add(refusing(take(Kind.REFUSING, named)));
-        clauses.add(clause(take(Kind.POD_NOT_RUNNING, named), " is not running", " are not running"));
+        clauses.add(Clause.of(take(Kind.POD_NOT_RUNNING, named), " is not running", " are not running"));
         // The first clause can become the title, which must be about the same member as the step.
         clauses.add(
                 summary.leading().row().equals("member-silent") ? afterNodes : clauses.size(),
-                clause(take(Kind.SILENT, named), " does not respond to the agent", " do not respond to the agent"));
+                Clause.of(take(Kind.SILENT, named), " does not respond to the agent", " do not respond to the agent"));
         clauses.add(
-                clause(take(Kind.SCRAPE_FAILING, named), " fails the agent's scrapes", " fail the agent's scrapes"));
+                Clause.of(take(Kind.SCRAPE_FAILING, named), " fails the agent's scrapes", " fail the agent's scrapes"));
 
         return clauses;
     }
 
     /** What differs from a healthy cluster, except for these members. */
-    List<String> except(Set<String> stated) {
+    List<Clause> except(Set<String> stated) {
         Set<String> named = new HashSet<>(stated);
-        List<String> clauses = absences(named);
+        List<Clause> clauses = absences(named);
         clauses.add(links(named));
         Impact impact = summary.incident().impact();
         if (impact != null && impact.service() == Impact.Service.NOT_SERVING) {
@@ -108,17 +109,17 @@ record Observations(IncidentSummary summary) {
                             .equals(impact.members().get(member)))
                     .forEach(named::add);
         }
-        clauses.add(impact == null ? "" : summary.impactText(impact).members(named));
-        return clauses.stream().filter(clause -> !clause.isEmpty()).toList();
+        clauses.add(impact == null ? Clause.NONE : summary.impactText(impact).members(named));
+        return clauses.stream().filter(Clause::isPresent).toList();
     }
 
-    private String links(Set<String> named) {
+    private Clause links(Set<String> named) {
         List<IncidentFact> links = summary.facts()
                 .facts(Set.of(Kind.LINK_DOWN))
                 .filter(link -> !named.containsAll(link.members()) && !named.containsAll(link.peers()))
                 .toList();
         if (links.isEmpty()) {
-            return "";
+            return Clause.NONE;
         }
         WatchPlan plan = summary.plan();
         if (plan != null && LinkSource.of(plan.catalogue()) == LinkSource.DERIVED) {
@@ -133,7 +134,9 @@ record Observations(IncidentSummary summary) {
             named.addAll(to);
         }
         if (links.stream().allMatch(link -> link.peers().equals(to))) {
-            return clause(from, " has", " have") + " no working connection to " + Prose.list(to);
+            return new Clause(
+                    Clause.of(from, " has", " have").text() + " no working connection to " + Prose.list(to),
+                    Stream.concat(from.stream(), to.stream()).toList());
         }
         List<String> ends = Stream.concat(from.stream(), links.stream().flatMap(link -> link.peers().stream()))
                 .distinct()
@@ -147,16 +150,17 @@ record Observations(IncidentSummary summary) {
                 .distinct()
                 .sorted()
                 .toList();
-        return pairs.size() == ends.size() * (ends.size() - 1) / 2
+        String text = pairs.size() == ends.size() * (ends.size() - 1) / 2
                 ? Prose.list(ends) + " have no working connections to each other"
                 : "the connections " + Prose.list(pairs) + " are down";
+        return new Clause(text, ends);
     }
 
     /** Derived links show only who does not follow the leader. Without a single leader, the leadership says all that is known. */
-    private String detached(List<IncidentFact> links, Set<String> named, WatchPlan plan) {
+    private Clause detached(List<IncidentFact> links, Set<String> named, WatchPlan plan) {
         List<String> leaders = members(Kind.LEADING);
         if (leaders.size() != 1) {
-            return "";
+            return Clause.NONE;
         }
         List<String> detached = links.stream()
                 .filter(link -> link.members().equals(leaders) || link.peers().containsAll(leaders))
@@ -169,7 +173,7 @@ record Observations(IncidentSummary summary) {
         String predicate =
                 (plan.catalogue().topology() == Topology.LEADER ? " not follow the " : " not stream from the ")
                         + summary.facts().leader();
-        return clause(detached, " does" + predicate, " do" + predicate);
+        return Clause.of(detached, " does" + predicate, " do" + predicate);
     }
 
     /** Returns the members with this fact that are not named yet, and adds them to those that are. */
@@ -184,14 +188,10 @@ record Observations(IncidentSummary summary) {
         return summary.facts().members(kind);
     }
 
-    private String refusing(List<String> members) {
+    private Clause refusing(List<String> members) {
         return members(Kind.RUNNING).containsAll(members)
-                ? clause(
+                ? Clause.of(
                         members, " runs and refuses the agent's connections", " run and refuse the agent's connections")
-                : clause(members, " refuses connections", " refuse connections");
-    }
-
-    private static String clause(List<String> members, String singular, String plural) {
-        return members.isEmpty() ? "" : Prose.list(members) + (members.size() == 1 ? singular : plural);
+                : Clause.of(members, " refuses connections", " refuse connections");
     }
 }

@@ -299,7 +299,7 @@ causes:
       action: {inspect: host}
       then: {repair: host}
   members-crashing:
-    summary: Several {term:members} keep exiting and starting again, as when each new {term:leader} crashes.
+    summary: Several {term:members} have exited and started repeatedly, as when each new {term:leader} crashes.
     proof: At least two voters have each started twice during the present outage.
     explains: [member-down, crash-loop, member-booting, member-unstable, connections-failing, client-check-failing, watcher-blind, outages-repeated,
                connectivity, leadership, progress]
@@ -483,7 +483,7 @@ causes:
       action: {inspect: network, of: [member, detail.receiver]}
       then: {inspect: configuration, of: [member, detail.receiver]}
   link-flapping:
-    summary: The network of a member, or one link, keeps failing and returning.
+    summary: The network of a member, or one link, has failed and returned repeatedly.
     explains: [outages-repeated, member-down, member-degraded, connections-failing, proposals-failing, peer-round-trip-slow, connectivity, leadership, history, progress, rounds]
     remedy:
       - if: [detail.link]
@@ -511,7 +511,7 @@ causes:
       action: {inspect: log}
       then: {inspect: [configuration, membership, network]}
   leader-interrupted:
-    summary: All {term:followers} keep losing their {term:leader} together, as when its server crashes and recovers by itself.
+    summary: All {term:followers} have repeatedly lost their {term:leader} together, as when its server crashes and recovers by itself.
     explains: [outages-repeated, member-degraded, connections-failing, proposals-failing, client-check-failing, connectivity, leadership, progress]
     remedy:
       brief: Check the log of {member} and `dmesg | tail` on {host} for crashed or killed processes.
@@ -954,8 +954,8 @@ remedies:
     action: {inspect: [status, log]}
   crash-loop:
     brief: >-
-      {crash-log} to see why it keeps exiting, unless you restarted it yourself.
-    step: To find out why it keeps exiting, {exit-log}. No action is needed if you restarted it yourself.
+      {crash-log} to see why it exited, unless you restarted it yourself.
+    step: To find out why it exited, {exit-log}. No action is needed if you restarted it yourself.
     action: {inspect: log}
   client-check-failing:
     - if: [detail.fault=rate_limit]
@@ -1068,7 +1068,7 @@ remedies:
     step: *connections
     action: {inspect: [network, certificates], of: voters}
   bond-flapping.first:
-    step: Check for a peer that keeps restarting, and for packet loss between {member} and its peers (`mtr`).
+    step: Check for a peer that has restarted repeatedly, and for packet loss between {member} and its peers (`mtr`).
     action: {inspect: [process, network], of: voters}
   leader-absent.first:
     step: &election Check that a majority of the {term:members} is running and that they can reach each other.

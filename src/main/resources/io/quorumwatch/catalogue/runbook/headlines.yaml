@@ -29,17 +29,17 @@ client-check-failing: the agent's test requests through {subjects} {are} failing
 planned-work: maintenance {is} in progress
 
 # Processes
-members-crashing: several {term:members} {are} restarting again and again
+members-crashing: several {term:members} restarted repeatedly
 member-stopped: "{subjects} {has} stopped"
 member-frozen: "{subjects} {is} unresponsive"
 member-starved: "{subjects} {is} responding late or not at all"
 leader-stuck: "{subjects} {is} stuck as the {term:leader}"
-leader-interrupted: "{subjects} {is} losing all its {term:followers} again and again"
+leader-interrupted: "{subjects} {has} lost all its {term:followers} repeatedly"
 member-restarted: "{subjects} {has} restarted"
 member-never-joined: "{subjects} {has} failed to join"
 member-not-rejoined: "{subjects} restarted and {cannot} rejoin"
 file-descriptors-exhausted: "{subjects} {is} out of file descriptors"
-member-unstable: "{subjects} {is} failing repeatedly"
+member-unstable: "{subjects} {has} failed repeatedly"
 crash-loop: "{subjects} {has} restarted repeatedly"
 statefulset-scaled-to-zero: the StatefulSet of {subjects} was scaled to 0
 statefulset-deleted: the StatefulSet of {subjects} was deleted
@@ -75,13 +75,13 @@ network-partition: "{subjects} {is} cut off from the other {term:members}"
 network-partition.cluster: the {term:members} {are} split into groups that {cannot} reach each other
 link-cut: the link {subjects} {is} down
 link-one-way: messages {are} lost in the direction {subjects}
-link-flapping: the network of {subjects} {is} flapping
+link-flapping: the network of {subjects} {has} failed repeatedly
 network-slow: the network of {subjects} {is} slow
 gossip-failing: "{subjects} {is} cut off from gossip (membership messages)"
 
 # Rows of the table of situations that state only what was observed
 situation.fenced: "{subjects} acted as a second {term:leader} and {is} no longer responding"
-situation.network-flapping: "{subjects} {is} dropping out again and again"
+situation.network-flapping: "{subjects} {has} dropped out repeatedly"
 situation.member-late: "{subjects} {is} responding late or not at all"
 situation.voter-unconnected: no {term:member} is connected to the voter {detail.voter}
 situation.member-not-rejoined: "{subjects} restarted and {is} receiving nothing from the {term:leader}"

@@ -14,13 +14,13 @@ symptoms:
 
 causes:
   aggregator-crash-loop:
-    summary: The aggregator restarts repeatedly.
+    summary: The aggregator has restarted repeatedly.
     proof: It has started twice in 10 minutes, and crash-loop fires for it.
     explains: [crash-loop, member-down, clients-missing, rounds]
     before: member-stopped
     remedy:
       - brief: >-
-          {crash-log} to see why it keeps exiting.
+          {crash-log} to see why it exited.
         step: >-
           {exit-log}. The usual reason is more concurrent clients than its stream buffer holds (1024 by default). Split the publishers over
           several instances, each with its own ZIPNET_INSTANCE, or have zipnet-node built with a larger `with_buffer_size`.

@@ -39,6 +39,7 @@ class IncidentSummaryTest {
     private List<RankedCause> causes = List.of(cause(RankedCause.UNKNOWN, null, "member-down"));
     private Impact impact = new Impact(Service.SERVING, Map.of());
     private Durations durations = Durations.ZERO;
+    private Severity severity = Severity.WARNING;
 
     @Test
     void statesWhatIsSeenAndNoGuess() {
@@ -70,10 +71,10 @@ class IncidentSummaryTest {
     }
 
     @Test
-    void aFailoverIsNamedWhileTheFormerLeaderKeepsItsClaim() {
+    void neitherOfTwoLeadersIsCalledTheNewOne() {
         facts.add(new IncidentFact(Kind.LEADING, List.of("m1", "m2"), List.of("m1"), START, null));
 
-        assertThat(text()).contains("m2 is the new leader, while m1 still claims to lead.");
+        assertThat(text()).contains("m1 and m2 each claim to be the leader.");
     }
 
     @Test
@@ -113,6 +114,77 @@ class IncidentSummaryTest {
 
         assertThat(message().title()).isEqualTo("kv is down");
         assertThat(message().facts()).containsExactly(fault + ".", "Also, " + loss + ".");
+    }
+
+    @Test
+    void theTitleOfACrashLoopAddsTheAbsentVotersIfTheyFit() {
+        add(Kind.SILENT, null, "m2");
+        impact = new Impact(Service.NOT_SERVING, Map.of());
+        causes = List.of(cause("crash-loop", "m1 restarted twice", "member-down", "m1").asProven());
+        assertThat(message().title()).isEqualTo("kv is down: m1 restarted twice, and m2 does not respond to the agent");
+        assertThat(message().facts()).isEmpty();
+
+        String longFault = "m1 restarted twice" + "!".repeat(90);
+        causes = List.of(cause("crash-loop", longFault, "member-down", "m1").asProven());
+        assertThat(message().title()).isEqualTo("kv is down: " + longFault);
+        assertThat(message().facts()).containsExactly("m2 does not respond to the agent.");
+    }
+
+    @Test
+    void everyUpdateOfAnOutageNamesAllAbsentVoters() {
+        add(Kind.REFUSING, null, "m2");
+        add(Kind.SILENT, null, "m3");
+        add(Kind.ERROR, "no space", "m1");
+        impact = new Impact(Service.UNKNOWN, Map.of());
+        causes = List.of(cause("disk-full", "m1 cannot write to disk", "member-down", "m1").asProven());
+        Incident first = incident();
+        impact = new Impact(Service.NOT_SERVING, Map.of(), new Impact.Voters(3, 1, 2));
+        String absent = "m2 refuses connections, and m3 does not respond to the agent.";
+
+        assertThat(message().title()).isEqualTo("kv is down: m1 cannot write to disk");
+        assertThat(message().facts()).containsExactly("m1 reports \"no space\".", absent);
+        assertThat(updateAfter(first).facts()).containsExactly(absent);
+    }
+
+    @Test
+    void absentVotersDisplaceNoLossOfData() {
+        String fault = "m".repeat(120) + " is full";
+        add(Kind.SILENT, null, "m2");
+        conditions = List.of("member-down", "history-rewritten");
+        impact = new Impact(Service.NOT_SERVING, Map.of());
+        causes = List.of(cause("disk-full", fault, "member-down", "m1").asProven());
+        String loss = Prose.clause(PLAN.text().summary("history-rewritten", null));
+
+        assertThat(message().facts())
+                .containsExactly(fault + ".", "Also, " + loss + "; m2 does not respond to the agent.");
+    }
+
+    @Test
+    void theStateOfAMemberIsAFactAndNoReasonForWrongData() {
+        add(Kind.REFUSING, null, "m2");
+        impact = new Impact(Service.DATA_AT_RISK, Map.of("m2", "down"));
+
+        assertThat(message().title()).isEqualTo("kv may serve wrong data");
+        assertThat(message().facts()).containsExactly("m2 refuses connections.");
+        assertThat(text()).isEqualTo("kv may serve wrong data. m2 refuses connections.");
+    }
+
+    @Test
+    void anUpdateThatRaisesTheSeverityKeepsItsFacts() {
+        add(Kind.REFUSING, null, "m1");
+        impact = new Impact(Service.SERVING, Map.of("m1", "down"), new Impact.Voters(3, 2, 2));
+        Incident warning = incident();
+        severity = Severity.PAGE;
+        Incident page = incident();
+        assertThat(updateAfter(warning).factText())
+                .startsWith("2 of 3 voters are up, so one more failure would lose quorum. The severity rose");
+
+        severity = Severity.WARNING;
+        assertThat(updateAfter(page).factText()).startsWith("The severity fell");
+    }
+
+    private Message updateAfter(Incident previous) {
+        return new MessageComposer(new IncidentSummary(incident(), PLAN)).composeUpdate("", previous, false);
     }
 
     @Test
@@ -300,7 +372,7 @@ class IncidentSummaryTest {
                 START.plusSeconds(20),
                 START,
                 null,
-                Severity.WARNING,
+                severity,
                 firing,
                 causes,
                 null,
