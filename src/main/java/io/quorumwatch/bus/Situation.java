@@ -1,5 +1,6 @@
 package io.quorumwatch.bus;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -39,6 +40,9 @@ public record Situation(
 
     /** The condition that a situation explains if it can account for the present outage, even before that fires. */
     private static final String OUTAGE = "cluster-not-ready";
+
+    /** The name of a condition, and of its own row. */
+    private static final String CRASH_LOOP = "crash-loop";
 
     /** Such a page only counts what other faults have done. */
     private static final String REPEATED = "outages-repeated";
@@ -106,9 +110,19 @@ public record Situation(
         return situations.stream()
                 .filter(situation -> situation.urgent
                         || situation.explainsOutage()
-                        || pages.stream().anyMatch(situation::explains))
+                        || (pages.stream().anyMatch(situation::explains) && !situation.hasYielded(situations)))
                 .min(Comparator.comparing(situation -> !situation.urgent))
                 .orElse(situations.get(0));
+    }
+
+    /** Whether it is a crash loop that the table has put behind another member's absence, because its own member serves. */
+    private boolean hasYielded(List<Situation> situations) {
+        return cause.equals(CRASH_LOOP)
+                && !row.equals(CRASH_LOOP)
+                && situations.subList(0, situations.indexOf(this)).stream()
+                        .anyMatch(each -> each.explains.contains("member-down")
+                                && !each.subjects.isEmpty()
+                                && Collections.disjoint(each.subjects, subjects));
     }
 
     /** Returns those of the incident's situations that account for any of these conditions. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
@@ -90,10 +91,14 @@ final class ConditionState {
      * @param returned whether it cleared within the flap period
      */
     void fire(Verdict verdict, boolean returned, Duration flapPeriod, Instant now) {
-        if (!active || verdict.severity().compareTo(activeSeverity) > 0) {
+        boolean doubtEnded = endsDoubt(verdict);
+        if (!active || doubtEnded || verdict.severity().compareTo(activeSeverity) > 0) {
             activeSeverity = verdict.severity();
         }
-        if (!firing || activeSeverity.compareTo(severity) >= 0 || !now.isBefore(severityAt.plus(flapPeriod))) {
+        if (!firing
+                || doubtEnded
+                || activeSeverity.compareTo(severity) >= 0
+                || !now.isBefore(severityAt.plus(flapPeriod))) {
             severity = activeSeverity;
             severityAt = now;
         }
@@ -103,6 +108,13 @@ final class ConditionState {
         flapping |= returned;
         active = true;
         firing = true;
+    }
+
+    /** Whether a crash loop paged only for lack of a responding peer, and warns again. */
+    private boolean endsDoubt(Verdict verdict) {
+        return Condition.CRASH_LOOP.isOf(verdict)
+                && lastFiring.evidence().containsKey(Figures.NO_PEER_RESPONDS)
+                && !verdict.severity().pages();
     }
 
     /**

@@ -162,7 +162,9 @@ final class ConditionTimeline {
         if (level == null && trueSince.isBefore(relapsesUntil)) {
             level = Severity.WARNING;
         }
-        if (fired && (level == null || (level.compareTo(severity) < 0 && !condition.growsQuieter()))) {
+        // The rule for crash loops decides how long its page lasts. The agent's own doubt does not end it.
+        boolean mayFall = condition.growsQuieter() || (condition == Condition.CRASH_LOOP && !atMost.pages());
+        if (fired && (level == null || (level.compareTo(severity) < 0 && !mayFall))) {
             level = severity;
         }
         if (level == null || (warningDeferred && !unresolved && !level.pages())) {

@@ -98,7 +98,7 @@ sync-behind: A {term:member} is more than {sync-gap-blocks} blocks behind the ch
 lead-change-stuck: A {term:member} has not finished starting or draining as the {term:leader}. It accepts no writes in the meantime.
 crash-loop: >-
   A {term:member} has started at least {crash-loop-starts-warning} times in 10 minutes. It pages at {crash-loop-starts-page} starts in 30
-  minutes, but not for one {term:follower} that the {term:cluster} serves without, unless you set that limit. Up to three restarts do not count
+  minutes, but not for one {term:follower} or learner that the {term:cluster} serves without, unless you set that limit. Up to three restarts do not count
   if they follow a logged shutdown or repair the {term:member}. Nor do up to five rolling restarts of all {term:members}. A start in an outage
   counts once its {term:member} stops again. It ends once the {term:member} has run for 2 minutes, and for three times as long as it usually did.
 resources-outside-baseline: >-

@@ -8,10 +8,17 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.Message;
+import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.replay.SignalCluster.Member;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** When a crash loop pages, and when it only warns. */
@@ -77,17 +84,106 @@ class FollowerCrashLoopTest {
     }
 
     @Test
-    void aSecondCrashingMemberPagesAndThePageOutlastsTheAgent() {
+    void aSecondLoopPagesAndThePageOutlastsTheAgent() {
         watch("profile: etcd", 5);
         crash(2, 3);
         assertThat(loop(2)).isEqualTo(Severity.WARNING);
 
+        crash(3, 1);
+        assertThat(cluster.hasPaged()).isFalse();
         crash(3, 1);
         assertThat(loop(2)).isEqualTo(Severity.PAGE);
 
         cluster.watch.agentRestarts();
         crash(2, 1);
         assertThat(loop(2)).isEqualTo(Severity.PAGE);
+    }
+
+    @Test
+    void aStoppedPeerThatTheQuorumDoesNotNeedLeavesItAWarning() {
+        watch("profile: etcd", 5);
+        crash(2, 3);
+        cluster.member(3).stop();
+
+        crash(2, 2);
+
+        assertThat(loop(2)).isEqualTo(Severity.WARNING);
+        assertThat(cluster.hasPaged()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPageForLackOfARespondingPeerEndsWhenOneResponds(boolean agentRestarts) {
+        watch("profile: etcd", 3);
+        crash(2, 3);
+        cluster.member(0).failure = ScrapeFailure.TIMEOUT;
+        cluster.member(1).failure = ScrapeFailure.TIMEOUT;
+        cluster.run(36);
+        if (agentRestarts) {
+            cluster.watch.agentRestarts();
+            cluster.run(5);
+        }
+        assertThat(loop(2)).isEqualTo(Severity.PAGE);
+        assertThat(publishedLoop().severity()).isEqualTo(Severity.PAGE);
+
+        cluster.member(0).failure = null;
+        cluster.run(2);
+
+        assertThat(loop(2)).isEqualTo(Severity.WARNING);
+        assertThat(publishedLoop().severity()).isEqualTo(Severity.WARNING);
+    }
+
+    @Test
+    void aLastingReasonOutlivesTheLackOfARespondingPeer() {
+        watch("profile: etcd", 5);
+        crash(2, 3);
+        crash(3, 2);
+        List<Member> peers = List.of(cluster.member(0), cluster.member(1), cluster.member(3), cluster.member(4));
+        peers.forEach(peer -> peer.failure = ScrapeFailure.TIMEOUT);
+        cluster.run(32);
+        peers.forEach(peer -> peer.failure = null);
+
+        crash(2, 4);
+
+        assertThat(loop(3)).isNull();
+        assertThat(loop(2)).isEqualTo(Severity.PAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"etcd, learner, WARNING", "vault, learner, WARNING", "zksync, external, PAGE"})
+    void aLearnerWarnsLikeAFollowerAndOtherRolesPage(String profile, String role, Severity severity) {
+        cluster = new SignalCluster("profile: " + profile, 4, Map.of("m3", role));
+        cluster.run(30);
+
+        crash(3, 4);
+
+        assertThat(loop(3)).isEqualTo(severity);
+    }
+
+    @Test
+    void anAbsentVoterLeadsOnlyOnceTheLoopingMemberHasServedForAWhile() {
+        watch("profile: etcd, thresholds: {crash-loop-starts-page: 3}", 5);
+        crash(2, 3);
+        cluster.member(3).failure = ScrapeFailure.TIMEOUT;
+        for (int crash = 0; crash < 3; crash++) {
+            cluster.member(2).stop();
+            cluster.run(4);
+            cluster.member(2).start();
+            cluster.run(15);
+            assertThat(message().title()).contains("m2 restarted");
+        }
+
+        cluster.run(15);
+
+        assertThat(message().title()).isEqualTo("c is serving, but m3 does not respond to the agent");
+        assertThat(message().facts().get(0)).startsWith("Also, m2 restarted 6 times");
+        assertThat(message().step()).contains("m3").doesNotContain("m2");
+        assertThat(cluster.incident().severity()).isEqualTo(Severity.PAGE);
+    }
+
+    private Message message() {
+        WatchPlan plan = cluster.watch.clusterState().plan();
+        return new MessageComposer(new IncidentSummary(cluster.incident(), plan)).compose("");
     }
 
     @Test

@@ -81,9 +81,18 @@ final class SignalCluster {
 
     /** The settings are further keys of the cluster, such as {@code "profile: etcd"}. */
     SignalCluster(String settings, int watched) {
+        this(settings, watched, Map.of());
+    }
+
+    /** With the roles of those members that do not have the default one, by name. */
+    SignalCluster(String settings, int watched, Map<String, String> roles) {
         members = IntStream.range(0, watched).mapToObj(Member::new).toList();
         String addresses = members.stream()
-                .map(member -> "{name: %s, metrics: 'http://%s:1'}".formatted(member.name, member.name))
+                .map(member -> "{name: %s, metrics: 'http://%s:1'%s}"
+                        .formatted(
+                                member.name,
+                                member.name,
+                                roles.containsKey(member.name) ? ", role: " + roles.get(member.name) : ""))
                 .collect(Collectors.joining(", "));
         watch = new VirtualWatch(
                 "clusters: [{name: c, %s, members: [%s]}]".formatted(settings, addresses),
@@ -102,8 +111,9 @@ final class SignalCluster {
         for (Instant end = now.plusSeconds(seconds); now.isBefore(end); ) {
             var plan = watch.clusterState().plan();
             now = now.plus(plan.cadence().interval());
-            members.forEach(
-                    member -> watch.accept(member.reading(plan.members().get(0).role(), now)));
+            for (int index = 0; index < members.size(); index++) {
+                watch.accept(member(index).reading(plan.members().get(index).role(), now));
+            }
             services.add(watch.clusterState().service(now));
         }
         return services;

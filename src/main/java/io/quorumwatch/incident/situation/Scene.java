@@ -28,6 +28,7 @@ import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Voters;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -51,6 +52,12 @@ public record Scene(
         List<IncidentFact> facts,
         Map<String, String> stopped,
         Instant now) {
+
+    /**
+     * A member runs between any two crashes, so its page yields only after this long. The update that follows 30 s after its repair must find
+     * that done, although the member can serve later than its cluster, and an incident is evaluated only every 5 s.
+     */
+    private static final Duration LOOP_SETTLES = Duration.ofSeconds(20);
 
     /** The present findings of these causes, proven or likely, in that order of the causes. */
     Stream<Candidate> found(String... causes) {
@@ -253,10 +260,26 @@ public record Scene(
     boolean yieldsToAbsentMember(Candidate finding) {
         return finding.is(Condition.CRASH_LOOP.key())
                 && serves(finding)
+                && (!pages(finding) || hasSettled(finding))
                 && facts.stream()
                         .filter(fact -> fact.kind().isAbsence())
                         .flatMap(fact -> fact.members().stream())
                         .anyMatch(member -> finding.subjects().noneMatch(member::equals));
+    }
+
+    private boolean pages(Candidate loop) {
+        return published.stream()
+                .filter(each -> loop.is(each.condition())
+                        && Objects.equals(each.subject(), loop.id().subject()))
+                .anyMatch(each -> each.unplanned()
+                        && !each.recovering()
+                        && each.severity().pages());
+    }
+
+    private boolean hasSettled(Candidate loop) {
+        return loop.subjects()
+                .map(member -> file.state().serving(member, now).since())
+                .allMatch(since -> since != null && !now.isBefore(since.plus(LOOP_SETTLES)));
     }
 
     /** The restarts that {@code crash-loop} counts for the finding's member, oldest first. */

@@ -9,9 +9,12 @@ import io.quorumwatch.state.picture.Claim;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** How one member's stops and starts relate to the service of its cluster. Not thread-safe. */
 final class CrashImpact {
+
+    private static final String LEARNER_ROLE = "learner";
 
     private final String member;
 
@@ -80,37 +83,43 @@ final class CrashImpact {
     }
 
     /**
-     * Whether the member is a follower that the cluster has served without. The stop before the loop's first restart may still have been that
+     * Whether the member is a follower or learner that the cluster has served without. The stop before the loop's first restart may still have been that
      * of a leader.
      */
     boolean isSpareFollower(ClusterState cluster, Instant firstRestart, Instant now) {
         WatchPlan plan = cluster.plan();
         return plan.needsLeader()
                 && !plan.serviceNeeds().everyMember()
-                && plan.inCommittee(member)
+                && (plan.inCommittee(member) || isLearner(cluster))
                 && lostLeaderAt.isBefore(firstRestart)
                 && !cluster.service(now).fails()
-                && cluster.members().stream().anyMatch(peer -> canShowService(peer, plan, now))
+                && scrapedPeers(cluster).findAny().isPresent()
                 && cluster.timeline().downtimes().stream()
                         .filter(downtime -> downtime.from().isAfter(firstRestart))
                         .allMatch(downtime -> downtime.lostMember() != null && !member.equals(downtime.lostMember()));
     }
 
-    /** Whether the member is stopped now, and that began after this time without an approval. */
-    boolean hasStoppedAfter(Instant time, ClusterState cluster) {
-        return refusing
-                && stoppedAt.isAfter(time)
-                && scrapedAt.isAfter(Instant.MIN)
-                && cluster.approvals().stream()
-                        .noneMatch(approval -> approval.member().equals(member));
+    /** Whether all other voters have failed their scrapes for a while. Nothing then shows whether the cluster serves without the member. */
+    boolean lacksRespondingPeer(ClusterState cluster, Instant now) {
+        return scrapedPeers(cluster).allMatch(peer -> {
+            Instant failing = peer.failingSince();
+            return failing != null && !now.isBefore(failing.plus(Timing.SOON));
+        });
     }
 
-    /** Without such a peer, nothing shows whether the cluster serves while the member is away. */
-    private boolean canShowService(ObservedMember peer, WatchPlan plan, Instant now) {
-        Instant failing = peer.failingSince();
-        return !peer.name().equals(member)
-                && plan.inCommittee(peer.name())
-                && peer.config().metrics() != null
-                && (failing == null || now.isBefore(failing.plus(Timing.SOON)));
+    boolean hasRespondingPeer(ClusterState cluster) {
+        return scrapedPeers(cluster).anyMatch(ObservedMember::up);
+    }
+
+    private Stream<ObservedMember> scrapedPeers(ClusterState cluster) {
+        return cluster.members().stream()
+                .filter(peer -> !peer.name().equals(member)
+                        && cluster.plan().inCommittee(peer.name())
+                        && peer.config().metrics() != null);
+    }
+
+    private boolean isLearner(ClusterState cluster) {
+        ObservedMember observed = cluster.member(member);
+        return observed != null && observed.config().role().equals(LEARNER_ROLE);
     }
 }

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * True for a member that started {@link Limit#STARTS_WARNING} times in 10 minutes or {@link Limit#STARTS_PAGE} times in 30, by its scrapes or
  * its log. A rolling restart does not count: one in which all members of a role restart, one at a time.
  *
- * <p>One follower that the cluster serves without is no more urgent than a stopped one, so its loop only warns by default.
+ * <p>One follower or learner that the cluster serves without is no more urgent than a stopped one, so its loop only warns by default.
  */
 final class CrashLoop implements MemberRule {
 
@@ -63,8 +63,11 @@ final class CrashLoop implements MemberRule {
     private final Map<String, Instant> quietTimes = new HashMap<>();
     private final Set<String> revealRestarts = new HashSet<>();
 
-    /** The members whose present loop has paged, here or under an earlier agent. */
+    /** The members whose present loop has paged for a lasting reason, here or under an earlier agent. */
     private final Set<String> paged = new HashSet<>();
+
+    /** The members whose loop pages until a peer responds again. That doubt passes, and so is not kept in {@link #paged}. */
+    private final Set<String> unwitnessed = new HashSet<>();
 
     /** The members whose port has been closed at the same time as a peer's, since they last restarted. */
     private final Set<String> overlapped = new HashSet<>();
@@ -73,37 +76,68 @@ final class CrashLoop implements MemberRule {
     public void evaluate(Instant now, ClusterView view, MemberView member, Findings findings) {
         WatchPlan plan = view.plan();
         StartHistory history = history(member.name());
-        List<Instant> crashes = crashes(now, view, member);
-        List<Instant> restarts = impact(member.name()).withoutRepair(crashes, view.state(), now);
-        Instant quietAt = quietAt(crashes);
-        long recent =
-                beyondPasses(restarts, now.minus(WARNING_WINDOW), view, member).size();
+        Count count = count(now, view, member);
+        List<Instant> restarts = count.restarts();
+        quietTimes.put(member.name(), count.quietAt());
+        updatePage(now, view, member, count);
+        boolean onlyUnwitnessed = unwitnessed.contains(member.name()) && !paged.contains(member.name());
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
-                .number("starts_in_10_minutes", (double) recent)
+                .number("starts_in_10_minutes", (double) count.recent())
                 .number("starts_in_30_minutes", restarts.size())
                 .with("failed_starts", history.failed(now) == 0 ? null : history.failed(now))
                 .with("role", member.role())
                 .with("says", member.page() == null ? null : member.page().complaint())
                 .times(restarts)
-                .with(Figures.STANDS_UNTIL, trueUntil(restarts, quietAt, plan))
+                .with(Figures.STANDS_UNTIL, trueUntil(restarts, count.quietAt(), plan))
+                .with(Figures.NO_PEER_RESPONDS, onlyUnwitnessed ? true : null)
                 .get();
-        boolean frequent = restarts.size() >= plan.limit(Limit.STARTS_PAGE);
-        quietTimes.put(member.name(), quietAt);
-        boolean ended = member.observed().up() && !now.isBefore(quietAt);
-        boolean loops = !restarts.isEmpty() && !ended && (frequent || recent >= plan.limit(Limit.STARTS_WARNING));
-        if (!loops || !frequent) {
-            paged.remove(member.name());
-        } else if (isUrgent(now, view, member, restarts.get(0))) {
-            paged.add(member.name());
-        }
-        if (loops) {
-            Severity severity = paged.contains(member.name()) ? Severity.CRITICAL : Severity.WARNING;
+        if (count.loops()) {
+            Severity severity = paged.contains(member.name()) || onlyUnwitnessed ? Severity.CRITICAL : Severity.WARNING;
             findings.reportTrue(
                     Condition.CRASH_LOOP, member.name(), restarts.get(restarts.size() - 1), severity, evidence);
         } else if (revealRestarts.contains(member.name()) || history.isLogFollowed()) {
             findings.reportFalse(Condition.CRASH_LOOP, member.name(), evidence);
         } else {
             findings.reportUnknown(Condition.CRASH_LOOP, member.name(), whyUnknown(member), evidence);
+        }
+    }
+
+    /**
+     * What counts of a member's restarts.
+     *
+     * @param recent how many of them are within the {@link #WARNING_WINDOW}
+     * @param frequent whether they are enough to page
+     */
+    private record Count(List<Instant> restarts, int recent, Instant quietAt, boolean frequent, boolean loops) {}
+
+    private Count count(Instant now, ClusterView view, MemberView member) {
+        List<Instant> crashes = crashes(now, view, member);
+        List<Instant> restarts = impact(member.name()).withoutRepair(crashes, view.state(), now);
+        Instant quietAt = quietAt(crashes);
+        int recent =
+                beyondPasses(restarts, now.minus(WARNING_WINDOW), view, member).size();
+        boolean frequent = restarts.size() >= view.plan().limit(Limit.STARTS_PAGE);
+        boolean ended = member.observed().up() && !now.isBefore(quietAt);
+        boolean loops = !restarts.isEmpty()
+                && !ended
+                && (frequent || recent >= view.plan().limit(Limit.STARTS_WARNING));
+        return new Count(restarts, recent, quietAt, frequent, loops);
+    }
+
+    private void updatePage(Instant now, ClusterView view, MemberView member, Count count) {
+        String name = member.name();
+        if (!count.loops()) {
+            paged.remove(name);
+            unwitnessed.remove(name);
+            return;
+        }
+        if (count.frequent() && isUrgent(now, view, member, count.restarts().get(0))) {
+            paged.add(name);
+        }
+        if (count.frequent() && impact(name).lacksRespondingPeer(view.state(), now)) {
+            unwitnessed.add(name);
+        } else if (impact(name).hasRespondingPeer(view.state())) {
+            unwitnessed.remove(name);
         }
     }
 
@@ -119,7 +153,7 @@ final class CrashLoop implements MemberRule {
                 || view.committee().stream()
                         .filter(peer -> !peer.name().equals(member.name()))
                         .anyMatch(peer -> crashes(now, view, peer).stream().anyMatch(firstRestart::isBefore)
-                                || impact(peer.name()).hasStoppedAfter(firstRestart, view.state()));
+                                && count(now, view, peer).loops());
     }
 
     /** The latest of the given restarts after a time: as many as rolling restarts do not explain. */
@@ -227,6 +261,7 @@ final class CrashLoop implements MemberRule {
         histories.keySet().retainAll(members);
         impacts.keySet().retainAll(members);
         paged.retainAll(members);
+        unwitnessed.retainAll(members);
         quietTimes.keySet().retainAll(members);
         revealRestarts.retainAll(members);
     }
@@ -236,7 +271,7 @@ final class CrashLoop implements MemberRule {
         if (Condition.CRASH_LOOP.isOf(before) && before.subject() != null) {
             history(before.subject()).restore(before.timesUntil(now));
             if (before.severity().pages()) {
-                paged.add(before.subject());
+                (before.evidence().containsKey(Figures.NO_PEER_RESPONDS) ? unwitnessed : paged).add(before.subject());
             }
         }
     }
