@@ -61,7 +61,12 @@ public enum NewsRow implements Reason {
                             RowWait.NEVER,
                             "while a member to stop has restarted and does not serve yet",
                             it -> SituationStatements.stopsRestartingMember(
-                                    it.key(), it.alert().content()))),
+                                    it.key(), it.alert().content()))
+                    .but(
+                            RowWait.NEVER,
+                            "while a member to stop leads beside another, or responds again in an unknown role",
+                            it -> PossibleRivals.areFencedBy(
+                                    it.key(), it.news(), it.alert().content()))),
 
     DATA_AT_RISK("There is a new risk to data.", it -> it.follows(Statement.DATA), RowWait.of(GATHERING)),
 

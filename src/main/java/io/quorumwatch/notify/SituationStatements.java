@@ -166,9 +166,13 @@ final class SituationStatements {
                         .filter(failing::containsKey)
                         .filter(member -> isRecent(fact, content)
                                 || Serving.Reason.STARTING.word().equals(failing.get(member))))
-                .flatMap(member -> describe(Action.of(Action.Kind.STOP, List.of(member))))
-                .map(Statement.DISRUPTIVE_STEP::key)
+                .map(SituationStatements::fenceOf)
                 .anyMatch(key::equals);
+    }
+
+    /** The key of the disruptive step that stops the member. */
+    static String fenceOf(String member) {
+        return Statement.DISRUPTIVE_STEP.key(describe(Action.Kind.STOP, List.of()) + " " + member);
     }
 
     /** The disruptive steps that would restart the members which are down. */

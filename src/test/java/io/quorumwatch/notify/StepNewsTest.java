@@ -112,6 +112,68 @@ class StepNewsTest {
     }
 
     @Test
+    void aStopIsNotWithdrawnWhileItsMemberMayLeadBesideAnother() {
+        publish("member-frozen", step("Power it off.", Action.of(Action.Kind.STOP, M2)));
+        failing = Map.of();
+
+        // The successor's next scrape can be a long interval away.
+        facts = afterFailover("m2");
+        publish("member-frozen", CHECK_PROCESS);
+        facts = afterFailover("m1", "m2");
+        publish("member-frozen", CHECK_PROCESS);
+        assertThat(world.slack.messages).hasSize(2);
+
+        facts = afterFailover("m1");
+        publish("member-frozen", CHECK_PROCESS, 1);
+        assertThat(world.slack.messages).hasSize(3);
+        assertThat(world.messageEvents).map(MessageEvent::reason).contains(NewsRow.STEP_WITHDRAWN);
+    }
+
+    @Test
+    void theWithdrawalOfAStopWaitsForTheRoleOfAMemberThatRespondsAgain() {
+        publish("member-frozen", step("Power it off.", Action.of(Action.Kind.STOP, M2)));
+
+        facts = afterFailover("m1");
+        failing = Map.of("m2", "starting");
+        publish("member-frozen", CHECK_PROCESS);
+        assertThat(world.slack.messages).hasSize(2);
+
+        failing = Map.of("m2", "lagging");
+        publish("member-frozen", CHECK_PROCESS, 1);
+        assertThat(world.slack.messages).hasSize(3);
+    }
+
+    @Test
+    void aStopIsWithdrawnAtOnceIfItsMemberIsTheOnlyLeaderLeft() {
+        publish("member-frozen", step("Power it off.", Action.of(Action.Kind.STOP, M2)));
+
+        facts = new ArrayList<>(afterFailover("m2"));
+        facts.add(IncidentFact.of(IncidentFact.Kind.REFUSING, List.of("m1")));
+        failing = Map.of();
+        publish("member-frozen", CHECK_PROCESS, 1);
+
+        assertThat(world.slack.messages).hasSize(3);
+    }
+
+    @Test
+    void aStopOfTheOtherLeaderReplacesAStopAtOnce() {
+        facts = afterFailover("m1", "m2");
+        publish("member-frozen", step("Stop m2.", Action.of(Action.Kind.STOP, M2)));
+
+        publish("member-frozen", step("Stop m1.", Action.of(Action.Kind.STOP, List.of("m1"))), 1);
+
+        assertThat(world.slack.last().json().encode()).contains("Stop m1.");
+    }
+
+    /** The facts once m1 has replaced the unreachable m2, with the members that claim to lead now. */
+    private List<IncidentFact> afterFailover(String... leaders) {
+        return List.of(
+                IncidentFact.of(IncidentFact.Kind.LEADING, List.of(leaders)),
+                IncidentFact.of(IncidentFact.Kind.WAS_UNREACHABLE, M2),
+                new IncidentFact(IncidentFact.Kind.LEADER_CHANGED, M2, List.of("m1"), openedAt, null));
+    }
+
+    @Test
     void aConditionWithoutAVerdictKeepsItsStepAndHoldsBackNoOtherNews() {
         publish("member-frozen", step("Restart it.", Action.of(Action.Kind.RESTART, M2)));
         facts = List.of(new IncidentFact(IncidentFact.Kind.NOT_EVALUATED, List.of(), List.of(), null, "member-down"));
