@@ -80,7 +80,9 @@ public record IncidentFact(
         /** The condition in the detail was firing, and has no verdict yet after a reload or a restart of the agent. */
         NOT_EVALUATED,
         /** The condition in the detail has shown that several sides may have accepted writes. That alone proves no loss. */
-        SPLIT;
+        SPLIT,
+        /** The cluster's previous incident was resolved at this time. Restarts and leader changes before it belong to that incident. */
+        PREVIOUS_RESOLUTION;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {
@@ -98,7 +100,8 @@ public record IncidentFact(
                     || this == DATA_LOST
                     || this == SPLIT
                     || this == WAS_UNREACHABLE
-                    || this == ENDED;
+                    || this == ENDED
+                    || this == PREVIOUS_RESOLUTION;
         }
     }
 

@@ -93,6 +93,21 @@ final class IncidentFacts {
                 .toList();
     }
 
+    /** Adds the time of the previous resolution if a change precedes it, so that a message can leave that change out. */
+    static List<IncidentFact> withPreviousResolution(List<IncidentFact> facts, Instant resolvedAt) {
+        boolean inherits = facts.stream()
+                .filter(fact -> fact.kind() == Kind.RESTARTED || fact.kind() == Kind.LEADER_CHANGED)
+                .anyMatch(fact -> fact.since() != null && fact.since().isBefore(resolvedAt));
+        if (!inherits || facts.stream().anyMatch(fact -> fact.kind() == Kind.PREVIOUS_RESOLUTION)) {
+            return facts;
+        }
+        IncidentFact resolution = new IncidentFact(Kind.PREVIOUS_RESOLUTION, List.of(), List.of(), resolvedAt, null);
+        return Stream.concat(facts.stream(), Stream.of(resolution))
+                .sorted(Comparator.comparing(fact ->
+                        fact.kind().isChange() ? Objects.requireNonNullElse(fact.since(), Instant.MIN) : Instant.MIN))
+                .toList();
+    }
+
     /** How the proven faults of a resolved incident have ended, where the runbook can say so from the members' signals. */
     Stream<IncidentFact> endings(List<RankedCause> causes) {
         Headlines headlines = Headlines.of(file.plan().catalogue());

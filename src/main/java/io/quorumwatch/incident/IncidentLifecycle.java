@@ -87,6 +87,7 @@ public final class IncidentLifecycle {
     private boolean urgent;
     private Instant evaluatedAt = Instant.MIN;
     private Instant changedAt = Instant.MIN;
+    private Instant resolvedAt = Instant.MIN;
     private boolean figuresChanged;
 
     public IncidentLifecycle(WatchPlan plan) {
@@ -132,6 +133,7 @@ public final class IncidentLifecycle {
     public void restoreRecovery(Incident resolved) {
         conditions.restore(resolved, resolved.at());
         outage.restore(resolved);
+        resolvedAt = resolved.at();
     }
 
     /** Returns what {@link #restore} needs. */
@@ -403,7 +405,9 @@ public final class IncidentLifecycle {
         List<IncidentFact> earlier = before == null ? List.of() : before.facts();
         return barrier.call(
                 FACT_SELECTION,
-                () -> new IncidentFacts(file, now).select(impact, agentOverloaded, timer.startedAt(now), earlier),
+                () -> IncidentFacts.withPreviousResolution(
+                        new IncidentFacts(file, now).select(impact, agentOverloaded, timer.startedAt(now), earlier),
+                        resolvedAt),
                 List::of);
     }
 
@@ -444,6 +448,7 @@ public final class IncidentLifecycle {
                 null,
                 outage.since(before.openedAt()));
         open = null;
+        resolvedAt = now;
         conditions.reset();
         timer = IncidentTimer.after(now);
         advisor = new IncidentAdvisor(file, barrier);

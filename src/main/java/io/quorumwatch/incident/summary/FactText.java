@@ -46,8 +46,10 @@ record FactText(Incident incident, String leader) {
 
     Stream<Clause> nodes() {
         return facts(OF_NODES)
-                .map(fact -> new Clause("the Kubernetes node " + fact.detail() + " of " + Prose.list(fact.members())
-                        + (fact.kind() == Kind.NODE_DELETED ? " was deleted" : " is not ready"), fact.members()));
+                .map(fact -> new Clause(
+                        "the Kubernetes node " + fact.detail() + " of " + Prose.list(fact.members())
+                                + (fact.kind() == Kind.NODE_DELETED ? " was deleted" : " is not ready"),
+                        fact.members()));
     }
 
     String addressChange() {
@@ -158,7 +160,16 @@ record FactText(Incident incident, String leader) {
     }
 
     Stream<IncidentFact> facts(Set<Kind> kinds) {
-        return incident.facts().stream().filter(fact -> kinds.contains(fact.kind()));
+        return incident.facts().stream().filter(fact -> kinds.contains(fact.kind()) && !isOfPreviousIncident(fact));
+    }
+
+    private boolean isOfPreviousIncident(IncidentFact fact) {
+        Instant since = fact.since();
+        return since != null
+                && (fact.kind() == Kind.RESTARTED || fact.kind() == Kind.LEADER_CHANGED)
+                && facts(Set.of(Kind.PREVIOUS_RESOLUTION))
+                        .flatMap(resolution -> Stream.ofNullable(resolution.since()))
+                        .anyMatch(since::isBefore);
     }
 
     /** A change can be much older than the scrape that shows it. */

@@ -153,7 +153,8 @@ public final class Statements {
                     ENDED,
                     OTHER,
                     THRESHOLD,
-                    NOT_EVALUATED -> member -> false;
+                    NOT_EVALUATED,
+                    PREVIOUS_RESOLUTION -> member -> false;
         };
         boolean contradicted = switch (fact.kind()) {
             case NO_LEADER -> ground.clients().serves(from, until);
