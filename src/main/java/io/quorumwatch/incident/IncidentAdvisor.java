@@ -1,14 +1,12 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.incident.summary.MessageComposer;
-import io.quorumwatch.incident.summary.IncidentSummary;
-import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
@@ -23,6 +21,8 @@ import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.incident.diagnosis.Proposal;
 import io.quorumwatch.incident.situation.Matches;
 import io.quorumwatch.incident.situation.Scene;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartApprovals;
@@ -121,7 +121,8 @@ public final class IncidentAdvisor {
                 new Matches(new Scene(file, proposal, firing, published, impact, facts, fenced, now), procedures);
         RestartApprovals approvals =
                 new RestartApprovals(file.state(), file.verdicts()::all, matches.situations(), dcs, now);
-        List<Situation> situations = matches.withSteps(approvals, subjectsOfTitle(matches, published, impact, facts, now));
+        List<Situation> situations =
+                matches.withSteps(approvals, subjectsOfTitle(matches, published, impact, facts, now));
         Verdict outage = active.stream()
                 .filter(verdict -> Condition.CLUSTER_NOT_READY.isOf(verdict) && !notReady.isEmpty())
                 .findFirst()

@@ -1,6 +1,5 @@
 package io.quorumwatch.incident.diagnosis;
 
-import java.util.Comparator;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.bus.Prose;
@@ -15,6 +14,7 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.state.Link;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -68,17 +68,22 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
     List<Candidate> of(List<Candidate> group, List<String> leaderless, List<String> titled) {
         List<Candidate> steps =
                 group.stream().flatMap(each -> of(each, leaderless)).toList();
-        List<MemberCase> named = members(titled.stream().flatMap(ObservedSteps::ends).distinct());
+        List<MemberCase> named =
+                members(titled.stream().flatMap(ObservedSteps::ends).distinct());
         if (named.isEmpty() || group.stream().anyMatch(this::keepsItsStep) || !inspectOnlyOthers(steps, named)) {
             return steps;
         }
         Candidate first = group.get(0);
-        Stream<Candidate> ofTitle = named.stream()
+        List<Candidate> ofTitle = named.stream()
                 .sorted(Comparator.comparing(MemberCase::answers))
-                .map(member -> withStep(first, stepFor(member, first)));
-        // A check of something that was seen stays in the full procedure.
-        Stream<Candidate> checks = group.stream().filter(this::checksWhatWasSeen).map(this::withNamedLinks);
-        return Stream.concat(ofTitle, checks).toList();
+                .map(member -> withStep(first, stepFor(member, first)))
+                .toList();
+        // A check of another kind stays in the full procedure. One of the same kind would share the message's step.
+        Stream<Candidate> rest = steps.stream()
+                .filter(step -> ofTitle.stream()
+                        .noneMatch(
+                                each -> each.step().remedy().equals(step.step().remedy())));
+        return Stream.concat(ofTitle.stream(), rest).toList();
     }
 
     static boolean checksAbsentMember(Candidate finding) {
@@ -192,10 +197,11 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
         List<Link> toLeader = missing.stream()
                 .filter(link -> link.ends().stream().anyMatch(leaders::contains))
                 .toList();
-        return members((toLeader.isEmpty() ? missing : toLeader).stream()
-                .flatMap(link -> link.ends().stream())
-                .filter(end -> toLeader.size() > 1 || !leaders.contains(end))
-                .distinct());
+        return members((toLeader.isEmpty() ? missing : toLeader)
+                .stream()
+                        .flatMap(link -> link.ends().stream())
+                        .filter(end -> toLeader.size() > 1 || !leaders.contains(end))
+                        .distinct());
     }
 
     private static Step stepFor(MemberCase member, Candidate finding) {

@@ -72,8 +72,13 @@ public final class Procedures {
      * @param titled the members or links that the message's title is about; empty if another situation gives the message its step
      */
     public Procedure writeObserved(
-            List<Candidate> group, List<Verdict> noted, List<String> leaderless, List<String> titled, RestartApprovals approvals) {
-        return compose(new ObservedSteps(file, renderer, now).of(group, leaderless, titled), noted, leaderless, approvals);
+            List<Candidate> group,
+            List<Verdict> noted,
+            List<String> leaderless,
+            List<String> titled,
+            RestartApprovals approvals) {
+        return compose(
+                new ObservedSteps(file, renderer, now).of(group, leaderless, titled), noted, leaderless, approvals);
     }
 
     private Procedure compose(

@@ -101,7 +101,10 @@ final class Faults {
         }
         boolean aboutRisk = leading.urgent()
                 || leading.row().equals("fenced")
-                || leading.explains().stream().anyMatch(summary::canRiskData);
+                || summary.symptoms().stream()
+                        .filter(leading::explains)
+                        .map(IncidentCondition::condition)
+                        .anyMatch(summary::canRiskData);
         return !aboutRisk || observed().filter(main::equals).isPresent();
     }
 

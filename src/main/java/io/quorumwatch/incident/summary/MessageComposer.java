@@ -5,7 +5,6 @@ import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Resolution;
@@ -15,12 +14,9 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.situation.SituationTable;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -106,7 +102,8 @@ public final class MessageComposer {
         List<String> facts = new ArrayList<>(message.facts());
         // The facts can say why a more severe alert cannot wait.
         if (!standsAlone && rise <= 0) {
-            boolean sameOutages = before.durations().outages() == summary.durations().outages();
+            boolean sameOutages =
+                    before.durations().outages() == summary.durations().outages();
             facts.removeIf(fact -> earlier.facts().contains(fact) && !isAlwaysRepeated(fact, message.title()));
             facts.removeIf(fact -> sameOutages && fact.equals(pastOutage()));
         }
@@ -168,7 +165,8 @@ public final class MessageComposer {
     }
 
     private String withMainFault(List<Clause> added) {
-        return Clause.join(Stream.concat(Stream.of(faults.main()), added.stream()).toList())
+        return Clause.join(
+                        Stream.concat(Stream.of(faults.main()), added.stream()).toList())
                 .text();
     }
 
@@ -226,7 +224,8 @@ public final class MessageComposer {
         if (others.isEmpty()) {
             facts.add(Message.MAX_FACTS - 1, absent);
         } else {
-            List<Clause> all = Stream.concat(others.stream(), Stream.of(absences)).toList();
+            List<Clause> all =
+                    Stream.concat(others.stream(), Stream.of(absences)).toList();
             facts.set(facts.indexOf(also(others)), also(all));
         }
         return facts;
@@ -391,6 +390,8 @@ public final class MessageComposer {
     }
 
     private static String also(List<Clause> others) {
-        return others.isEmpty() ? "" : others.stream().map(Clause::text).collect(Collectors.joining("; ", "Also, ", "."));
+        return others.isEmpty()
+                ? ""
+                : others.stream().map(Clause::text).collect(Collectors.joining("; ", "Also, ", "."));
     }
 }

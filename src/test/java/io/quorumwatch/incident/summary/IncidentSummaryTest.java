@@ -120,7 +120,8 @@ class IncidentSummaryTest {
     void theTitleOfACrashLoopAddsTheAbsentVotersIfTheyFit() {
         add(Kind.SILENT, null, "m2");
         impact = new Impact(Service.NOT_SERVING, Map.of());
-        causes = List.of(cause("crash-loop", "m1 restarted twice", "member-down", "m1").asProven());
+        causes = List.of(
+                cause("crash-loop", "m1 restarted twice", "member-down", "m1").asProven());
         assertThat(message().title()).isEqualTo("kv is down: m1 restarted twice, and m2 does not respond to the agent");
         assertThat(message().facts()).isEmpty();
 
@@ -136,7 +137,8 @@ class IncidentSummaryTest {
         add(Kind.SILENT, null, "m3");
         add(Kind.ERROR, "no space", "m1");
         impact = new Impact(Service.UNKNOWN, Map.of());
-        causes = List.of(cause("disk-full", "m1 cannot write to disk", "member-down", "m1").asProven());
+        causes = List.of(cause("disk-full", "m1 cannot write to disk", "member-down", "m1")
+                .asProven());
         Incident first = incident();
         impact = new Impact(Service.NOT_SERVING, Map.of(), new Impact.Voters(3, 1, 2));
         String absent = "m2 refuses connections, and m3 does not respond to the agent.";
