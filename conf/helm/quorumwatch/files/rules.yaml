@@ -175,8 +175,8 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: peer connections are flapping{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member has lost peer connections more than 3 times in 10 minutes. This text quotes default thresholds; the cluster's may differ. Check for a peer that keeps restarting, and for packet loss between the member and its peers (`mtr`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          summary: '{{ $labels.watched }}: peer connections have dropped repeatedly{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: A member has lost peer connections more than 3 times in 10 minutes. This text quotes default thresholds; the cluster's may differ. Check for a peer that has restarted repeatedly, and for packet loss between the member and its peers (`mtr`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchBondMissing
         expr: quorumwatch:condition_firing:alerting{condition="bond-missing"}
         labels:
@@ -217,7 +217,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: the node has no new blocks{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: the node has no recent block{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: No node of its chain has a block from the last 60 seconds. The sequencer has stopped, or the nodes are not syncing. This text quotes default thresholds; the cluster's may differ. Compare the latest block of the node with an independent node. If both have stopped, check the sequencer; otherwise check this node's sync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchChainUnavailable
         expr: quorumwatch:condition_firing:alerting{condition="chain-unavailable"}
@@ -386,8 +386,8 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: a member keeps restarting{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes, but not for one follower that the cluster serves without, unless you set that limit. Up to three restarts do not count if they follow a logged shutdown or repair the member. Nor do up to five rolling restarts of all members. A start in an outage counts once its member stops again. It ends once the member has run for 2 minutes, and for three times as long as it usually did. This text quotes default thresholds; the cluster's may differ. To find out why it keeps exiting, search the log of the member on its host for "panic|fatal|critical|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". No action is needed if you restarted it yourself. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          summary: '{{ $labels.watched }}: a member has restarted repeatedly{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: A member has started at least 2 times in 10 minutes. It pages at 3 starts in 30 minutes, but not for one follower or learner that the cluster serves without, unless you set that limit. Up to three restarts do not count if they follow a logged shutdown or repair the member. Nor do up to five rolling restarts of all members. A start in an outage counts once its member stops again. It ends once the member has run for 2 minutes, and for three times as long as it usually did. This text quotes default thresholds; the cluster's may differ. To find out why it exited, search the log of the member on its host for "panic|fatal|critical|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart". No action is needed if you restarted it yourself. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCrossSafetyViolated
         expr: quorumwatch:condition_firing:alerting{condition="cross-safety-violated"}
         labels:
@@ -638,7 +638,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: the leader changes too often{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: the leader has changed too often{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The number of unplanned leader changes in the last 15 minutes is above 2. This text quotes default thresholds; the cluster's may differ. Check the disk latency (`iostat -x 1 5`), CPU load and packet loss of the recent leaders. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchLeaderLookupFailing
         expr: quorumwatch:condition_firing:alerting{condition="leader-lookup-failing"}
@@ -743,7 +743,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: a member keeps failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: a member has failed repeatedly{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member stays unready, or fails again before it has served for a minute. Run `quorumwatch status {{ $labels.watched }}` to see why the member does not serve, and read its log around each failure. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMessageInvalid
         expr: quorumwatch:condition_firing:alerting{condition="message-invalid"}
@@ -897,7 +897,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: short outages keep recurring{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: there have been repeated short outages{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The cluster was down at least three times in 10 minutes, not counting restarts of its leader. Read the logs of the recent leaders around each outage, and check their hosts for pauses and killed processes (`dmesg -T`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchOwnCluster
         expr: quorumwatch:condition_firing:alerting{condition="own-cluster"}
@@ -1192,7 +1192,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: A message on the node became safe or final without being verified{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The agent cannot read the referenced log. If the message is forged, the chain will no longer replace its block. This text quotes default thresholds; the cluster's may differ. A message became safe or final without being verified; it may still be valid. Find it in GET /api/v1/clusters/{{ $labels.watched }}/messages?status=pending,unwatched and compare it with its source log on an independent node. Then give the agent a node of the source chain that is in sync and serves that block's logs. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The agent cannot read the referenced log. If the message is forged, the chain will no longer replace its block. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchServerRegistryIncomplete
         expr: quorumwatch:condition_firing:alerting{condition="server-registry-incomplete"}
         labels:
