@@ -248,7 +248,7 @@ class DeclarativeRulesTest {
                 .isEqualTo(
                         base.equals("netsy")
                                 ? "a node or one of its peers has lost the Primary repeatedly"
-                                : links + " are flapping");
+                                : links + " have dropped repeatedly");
         assertThat(plan.catalogue().conditions())
                 .allSatisfy(condition -> assertThat(
                                 ConditionText.placeholders(plan.text().summary(condition.key(), null)
