@@ -16,8 +16,9 @@ class PreviousIncidentTest {
         cluster.run(30);
         restartUntilResolved(1);
 
-        Incident second = restartUntilResolved(2);
+        restartUntilResolved(2);
 
+        Incident second = cluster.incident();
         assertThat(second.summary()).contains("m2 restarted").doesNotContain("m1");
         assertThat(second.facts())
                 .filteredOn(fact -> fact.kind() == IncidentFact.Kind.RESTARTED)
@@ -25,7 +26,7 @@ class PreviousIncidentTest {
                 .containsExactly("m1", "m2");
     }
 
-    private Incident restartUntilResolved(int member) {
+    private void restartUntilResolved(int member) {
         cluster.member(member).stop();
         cluster.run(10);
         assertThat(cluster.incident().resolved()).isFalse();
@@ -34,6 +35,5 @@ class PreviousIncidentTest {
             cluster.run(1);
         }
         assertThat(cluster.incident().resolved()).isTrue();
-        return cluster.incident();
     }
 }
