@@ -10,21 +10,21 @@ terminology: {member: server}
 # Nomad's Raft gauges are refreshed every 10 s and outlive leadership by a minute, so the profile reads only the API.
 pages: {format: none}
 requests:
-  # Nomad refuses an expired token with status 500.
-  self: {path: /v1/agent/self, denied: &expired [ACL token expired]}
+  # Nomad refuses an expired token with status 500, and also one that is no UUID, which it tries as a workload identity.
+  self: {path: /v1/agent/self, denied: &rejected [ACL token expired, invalid workload identity]}
   # Forwarded to the leader. Without one it blocks for 5 s.
-  autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s, denied: *expired}
+  autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s, denied: *rejected}
   # Summarizes the last 10 s. The leader adds seven gauges for each task group.
-  metrics: {path: /v1/metrics, every: 10s, keep: {list: /Samples, containing: .raft.}, denied: *expired}
-  scheduler: {path: "/v1/operator/scheduler/configuration?stale", every: 10s, denied: *expired}
+  metrics: {path: /v1/metrics, every: 10s, keep: {list: /Samples, containing: .raft.}, denied: *rejected}
+  scheduler: {path: "/v1/operator/scheduler/configuration?stale", every: 10s, denied: *rejected}
   # Needs no token, so a server that has lost the cluster's tokens still responds.
-  peers: {path: "/v1/status/peers?stale", every: 5s, denied: *expired}
+  peers: {path: "/v1/status/peers?stale", every: 5s, denied: *rejected}
 
 checks:
   # Forwarded to the leader. Nomad has no read that confirms a quorum.
   read:
     path: /v1/operator/scheduler/configuration
-    denied: *expired
+    denied: *rejected
     failed: &unavailable
       - No cluster leader
       - Not ready to serve consistent reads
@@ -39,7 +39,7 @@ checks:
     method: DELETE
     path: /v1/var/quorumwatch/check
     statuses: [200, 204]
-    denied: *expired
+    denied: *rejected
     failed: *unavailable
     hint: Give the token the capability `destroy` on the variable quorumwatch/check in the default namespace.
     blind-spot: a leader whose disk hangs goes unnoticed

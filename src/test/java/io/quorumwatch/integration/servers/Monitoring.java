@@ -82,6 +82,19 @@ final class Monitoring {
         }
     }
 
+    /** Asserts that the agent blames its own credentials. */
+    void assertDenied() throws IOException, TimeoutException {
+        Vertx vertx = Vertx.vertx();
+        try (RunningAgent agent = RunningAgent.run(configuration(new MockApi(vertx)))) {
+            node.await(
+                    agent,
+                    "the credentials are blamed",
+                    view -> assertThat(view.get("/api/v1/incidents").body()).contains("credentials-rejected"));
+        } finally {
+            Waiting.await(vertx.close());
+        }
+    }
+
     private void assertReading(RunningAgent agent, String watched, String... checks) {
         try (BusSubscriber readings = agent.subscribe("quorumwatch.reading." + watched)) {
             node.await("the " + watched + " node passes its scrape and checks", () -> {

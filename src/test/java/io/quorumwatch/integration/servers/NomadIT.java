@@ -40,6 +40,11 @@ class NomadIT {
                     .with("{bearer-token-file: token, write-check: true}")
                     .assertPasses("read", "write");
 
+            node.write("malformed-token", "abc");
+            new Monitoring(page, node, ports.get(0))
+                    .with("{bearer-token-file: malformed-token}")
+                    .assertDenied();
+
             node.run(nomad, "operator scheduler set-config -reject-job-registration=true -pause-eval-broker=true");
             new Monitoring(page, node, ports.get(0))
                     .with("{bearer-token-file: token, thresholds: {jobs-rejected: {warning: 0s}}}")
