@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Impact;
-import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.incident.activity.IncidentActivity;
@@ -133,7 +131,7 @@ class AcknowledgementTest {
 
         final Simulation world;
         private final Set<IncidentCondition> faults = new LinkedHashSet<>(List.of(down("m0"), down("m1")));
-        private Instant openedAt;
+        private IncidentDraft incident;
         private Outage outage;
         private int outages = 1;
 
@@ -142,8 +140,8 @@ class AcknowledgementTest {
             world.configure(
                     world.slack.config().withTiming(Duration.ZERO, Duration.ofSeconds(PERIOD_SECONDS)),
                     world.pagerDuty.config());
-            openedAt = world.time.wall();
-            outage = Outage.starting(openedAt, true);
+            incident = IncidentDraft.withOwnId(world);
+            outage = Outage.starting(incident.openedAt, true);
             publish(Severity.PAGE);
         }
 
@@ -172,7 +170,7 @@ class AcknowledgementTest {
                 case NEW_INCIDENT -> {
                     world.recover("kv");
                     world.advance(5);
-                    openedAt = world.time.wall();
+                    incident = IncidentDraft.withOwnId(world);
                 }
                 case PAGE_RETURNS -> publish(Severity.WARNING);
                 case MEMBER_RETURNS -> faults.remove(down("m1"));
@@ -191,21 +189,14 @@ class AcknowledgementTest {
                     ? Stream.concat(Stream.of(Trouble.firing(Outage.CONDITION, severity)), faults.stream())
                             .toList()
                     : List.of(down("m0"));
-            world.publish(new Incident(
-                            "kv",
-                            Incident.idOf("kv", openedAt),
-                            IncidentState.CHANGED,
-                            world.time.wall(),
-                            openedAt,
-                            null,
-                            severity,
-                            conditions,
-                            List.of(Trouble.cause("member-stopped", "Start it.")),
-                            null,
-                            new Impact(
-                                    severity.pages() ? Impact.Service.NOT_SERVING : Impact.Service.SERVING, Map.of()),
-                            new Durations(9000, 9000, 0, outages))
-                    .withOutage(outage));
+            Impact.Service service = severity.pages() ? Impact.Service.NOT_SERVING : Impact.Service.SERVING;
+            incident.durations = new Durations(9000, 9000, 0, outages);
+            incident.outage = outage;
+            incident.publish(
+                    severity,
+                    conditions,
+                    List.of(Trouble.cause("member-stopped", "Start it.")),
+                    new Impact(service, Map.of()));
             world.advance(2);
         }
 

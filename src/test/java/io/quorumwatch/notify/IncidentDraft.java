@@ -23,16 +23,27 @@ final class IncidentDraft {
     Outage outage;
 
     private final Simulation world;
+    private final String id;
 
     IncidentDraft(Simulation world) {
+        this(world, "kv-1");
+    }
+
+    private IncidentDraft(Simulation world, String id) {
         this.world = world;
+        this.id = id;
         openedAt = world.time.wall();
+    }
+
+    /** For a test with several incidents, which the time of their opening tells apart. */
+    static IncidentDraft withOwnId(Simulation world) {
+        return new IncidentDraft(world, Incident.idOf("kv", world.time.wall()));
     }
 
     void publish(Severity severity, List<IncidentCondition> conditions, List<RankedCause> causes, Impact impact) {
         world.publish(new Incident(
                 "kv",
-                "kv-1",
+                id,
                 IncidentState.CHANGED,
                 world.time.wall(),
                 openedAt,

@@ -3,17 +3,13 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Action;
-import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
-import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -27,7 +23,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class RemainingStepTest {
 
     private final Simulation world = new Simulation(1, "kv");
-    private final Instant openedAt = world.time.wall();
+    private final IncidentDraft incident = new IncidentDraft(world);
 
     @ParameterizedTest
     @EnumSource(names = {"WARNING", "PAGE"})
@@ -69,7 +65,8 @@ class RemainingStepTest {
         stopped(Impact.Service.NOT_SERVING, Severity.PAGE, 20, "m1");
         FirstStep step = new FirstStep("Check the network.", false, false, List.of(), List.of());
         RankedCause guess = cause("network-partition", List.of(), "leader-absent", false, step);
-        IncidentCondition absent = new IncidentCondition("leader-absent", null, Severity.PAGE, openedAt, true, null);
+        IncidentCondition absent =
+                new IncidentCondition("leader-absent", null, Severity.PAGE, incident.openedAt, true, null);
 
         publish(Severity.PAGE, List.of(absent), guess, new Impact(Impact.Service.NOT_SERVING, Map.of()), List.of());
         world.advance(60);
@@ -88,7 +85,8 @@ class RemainingStepTest {
         publish(
                 severity,
                 members.stream()
-                        .map(member -> new IncidentCondition("member-down", member, severity, openedAt, true, null))
+                        .map(member ->
+                                new IncidentCondition("member-down", member, severity, incident.openedAt, true, null))
                         .toList(),
                 cause("member-stopped", members, "member-down", true, step),
                 new Impact(service, members.stream().collect(Collectors.toMap(name -> name, name -> "down"))),
@@ -122,19 +120,7 @@ class RemainingStepTest {
             RankedCause cause,
             Impact impact,
             List<IncidentFact> facts) {
-        world.publish(new Incident(
-                "kv",
-                "kv-1",
-                IncidentState.CHANGED,
-                world.time.wall(),
-                openedAt,
-                null,
-                severity,
-                conditions,
-                List.of(cause),
-                null,
-                impact,
-                Durations.ZERO,
-                facts));
+        incident.facts = facts;
+        incident.publish(severity, conditions, List.of(cause), impact);
     }
 }

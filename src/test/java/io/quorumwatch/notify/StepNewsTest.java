@@ -3,18 +3,14 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Action;
-import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
-import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
-import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +30,9 @@ class StepNewsTest {
     private static final FirstStep START = step("Start it.", Action.of(Action.Kind.START, M2));
 
     private final Simulation world = new Simulation(1, "kv");
-    private final Instant openedAt = world.time.wall();
-    private final List<IncidentCondition> conditions =
-            new ArrayList<>(List.of(new IncidentCondition("member-down", "m2", Severity.PAGE, openedAt, true, null)));
+    private final IncidentDraft incident = new IncidentDraft(world);
+    private final List<IncidentCondition> conditions = new ArrayList<>(
+            List.of(new IncidentCondition("member-down", "m2", Severity.PAGE, incident.openedAt, true, null)));
 
     private List<IncidentFact> facts = List.of();
     private Map<String, String> failing = Map.of("m2", "down");
@@ -180,7 +176,7 @@ class StepNewsTest {
         publish("member-frozen", CHECK_PROCESS);
         assertThat(world.slack.messages).hasSize(2);
 
-        conditions.add(new IncidentCondition("history-lost", "m2", Severity.PAGE, openedAt, true, null));
+        conditions.add(new IncidentCondition("history-lost", "m2", Severity.PAGE, incident.openedAt, true, null));
         publish("member-frozen", CHECK_PROCESS, 12);
         assertThat(world.slack.last().json().encode()).contains("without some of its committed data");
     }
@@ -225,13 +221,14 @@ class StepNewsTest {
 
     @Test
     void aLossOfDataIsNewsAndIsRepeatedWhileItsConditionRecovers() {
-        conditions.add(new IncidentCondition("history-lost", "m2", Severity.PAGE, openedAt, true, null));
+        conditions.add(new IncidentCondition("history-lost", "m2", Severity.PAGE, incident.openedAt, true, null));
         publish("member-frozen", CHECK_PROCESS);
         assertThat(world.slack.messages).hasSize(2);
         assertThat(world.slack.last().json().encode()).contains("without some of its committed data");
 
         conditions.set(
-                1, new IncidentCondition("history-lost", "m2", Severity.PAGE, openedAt, true, null, false, true));
+                1,
+                new IncidentCondition("history-lost", "m2", Severity.PAGE, incident.openedAt, true, null, false, true));
         publish("member-stopped", START);
 
         assertThat(world.slack.messages).hasSize(3);
@@ -266,20 +263,12 @@ class StepNewsTest {
                 List.of(),
                 true,
                 step);
-        world.publish(new Incident(
-                "kv",
-                "kv-1",
-                IncidentState.CHANGED,
-                world.time.wall(),
-                openedAt,
-                null,
+        incident.facts = facts;
+        incident.publish(
                 Severity.PAGE,
                 List.copyOf(conditions),
                 List.of(cause),
-                null,
-                new Impact(Service.SERVING, failing, new Impact.Voters(3, 2, 2)),
-                Durations.ZERO,
-                facts));
+                new Impact(Service.SERVING, failing, new Impact.Voters(3, 2, 2)));
         world.advance(seconds);
     }
 }
