@@ -2,6 +2,7 @@ package io.quorumwatch.generate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.config.template.BodyTemplate;
 import io.quorumwatch.testing.ManualBlocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +23,10 @@ class KeyTablesTest {
 
     private final JsonNode definitions = new ObjectMapper().valueToTree(new Yaml().load(Files.readString(SCHEMA)));
 
-    KeyTablesTest() throws IOException {}
+    /** The schema's file leaves the presets to {@link ConfigSchema}. */
+    KeyTablesTest() throws IOException {
+        BodyTemplate.PRESETS.forEach(definitions.withArray("/webhook/keys/template/one-of")::add);
+    }
 
     @Test
     void everyKeyOfTheSchemaHasARow() throws IOException {
