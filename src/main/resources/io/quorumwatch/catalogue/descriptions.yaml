@@ -58,8 +58,8 @@ member-unstable: A {term:member} stays unready, or fails again before it has ser
 connections-failing: A member responds on the agent's existing connection, but not on a new one.
 client-check-failing: A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages.
 certificate-expiring: >-
-  A member's TLS certificate expires in less than {certificate-warning-hours} hours. It pages below {certificate-page-hours} hours. After
-  expiry, new connections fail. The agent's client certificate for that member also counts, but only warns.
+  A member's TLS certificate, or an authority in its chain, expires in less than {certificate-warning-hours} hours. It pages below
+  {certificate-page-hours} hours. After expiry, new connections fail. The agent's client certificate for that member also counts, but only warns.
 quorum-writes-lost: Too few {term:followers} acknowledge the {term:leader}'s writes, so every write waits for object storage and is slower.
 object-storage-behind: >-
   A committed write has waited more than {storage-delay-seconds} s to be uploaded. Until then it exists only on the {term:members}, and the

@@ -18,6 +18,11 @@ final class MemberCommands {
     static final String EXIT_PATTERN =
             "panic|fatal|critical|error|shutting down|killed|code=exited|exit-code|oom-kill|out of memory|memory allocation|scheduled restart";
 
+    /** Prints the names and dates of every certificate in its input. {@code openssl x509} would print only the first. */
+    private static final String PRINT_CHAIN =
+            "openssl crl2pkcs7 -nocrl -certfile /dev/stdin | openssl pkcs7 -print_certs -text -noout"
+                    + " | grep -E 'Subject:|Issuer:|Not|DNS:|Address:'";
+
     private final String name;
     private final String host;
     private final Supplier<String> url;
@@ -166,7 +171,7 @@ final class MemberCommands {
         String check = "check the certificate of " + name;
         return authority == null
                 ? check
-                : check + " with `openssl s_client -connect " + quote(authority)
-                        + " </dev/null | openssl x509 -noout -dates -subject -issuer -ext subjectAltName`";
+                : check + " with `openssl s_client -showcerts -connect " + quote(authority) + " </dev/null | "
+                        + PRINT_CHAIN + "`";
     }
 }

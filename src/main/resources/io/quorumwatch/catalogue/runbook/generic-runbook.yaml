@@ -927,11 +927,14 @@ remedies:
         Afterwards run `quorumwatch check --live FILE`.
       action: {repair: agent}
     - if: [detail.client_port, detail.expires_at]
-      brief: Renew the certificate of the client port of {member} before {detail.expiry}, and make the server load it.
-      step: The certificate of the client port of {member} is valid until {detail.expires_at}. Renew it, and make the server load the new one.
+      brief: Renew the certificate of the client port of {member}, or an authority in its chain, before {detail.expiry}, and make the server load it.
+      step: >-
+        The certificate of the client port of {member}, or an authority in its chain, is valid until {detail.expires_at}. Renew it, and make the
+        server load the new one.
       action: {repair: certificates}
-    - brief: Renew the certificate of {member} before {detail.expiry}.
-      step: &renew Renew the certificate of {member} before {detail.expires_at}. Afterwards {certificate}.
+    - brief: Renew the certificate of {member}, or an authority in its chain, before {detail.expiry}.
+      step: &renew >-
+        Renew the certificate of {member}, or an authority in its chain, before {detail.expires_at}. To see which one expires, {certificate}.
       action: {repair: certificates}
   certificate-expired.client-port:
     brief: Renew the certificate of the client port of {member}, and make the server load it. Restart no member before that renewal.

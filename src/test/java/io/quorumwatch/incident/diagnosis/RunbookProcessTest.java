@@ -874,7 +874,7 @@ class RunbookProcessTest {
                     .advises(
                             UNKNOWN,
                             failure == ScrapeFailure.TLS
-                                    ? "openssl s_client -connect 127.0.0.1:1 "
+                                    ? "openssl s_client -showcerts -connect 127.0.0.1:1 "
                                     : "quorumwatch inspect http");
         }
     }
