@@ -6,13 +6,13 @@ package io.quorumwatch.catalogue;
  */
 public final class SignalNames {
 
-    /** The member is the only voter of its cluster. */
+    /** The member serves without peers. It stays 1 only beside the rest of the cluster. */
     public static final String ALONE = "alone";
 
     /** Some member holds the leader lock in the external store. */
     public static final String LOCKED = "locked";
 
-    /** The member's manager runs, but cannot query its server. */
+    /** The member's manager runs, but cannot query its server. Only a check then shows whether that server runs. */
     public static final String STATE_UNKNOWN = "state-unknown";
 
     private SignalNames() {}

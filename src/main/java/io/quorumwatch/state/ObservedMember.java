@@ -8,6 +8,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Cadence;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.time.Instants;
 import java.time.Instant;
@@ -229,7 +230,7 @@ public final class ObservedMember {
 
     /** Whether it reports that it is the only voter of its cluster. */
     public boolean isAlone() {
-        return signals().isTrue("alone");
+        return signals().isTrue(SignalNames.ALONE);
     }
 
     /** Whether the latest request that needs a leader with a quorum succeeded. */

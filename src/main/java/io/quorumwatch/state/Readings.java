@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.SignalNames;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,6 @@ final class Readings {
     private static final List<Signal> SAME_ON_EVERY_MEMBER =
             List.of(Signal.IN_GROUP, Signal.HEARS_LEADER, Signal.BONDS, Signal.COMMITTEE_SIZE);
 
-    private static final String STATE_UNKNOWN = "state-unknown";
-
     private Readings() {}
 
     /**
@@ -23,7 +22,7 @@ final class Readings {
      * such a result, if a peer still follows the member. Otherwise the server counts as stopped.
      */
     static MemberReading withConfirmedState(MemberReading reading, List<ObservedMember> members) {
-        if (!(reading.signals().get(STATE_UNKNOWN) > 0) || isRunning(reading, members)) {
+        if (!(reading.signals().get(SignalNames.STATE_UNKNOWN) > 0) || isRunning(reading, members)) {
             return reading;
         }
         Signals.Builder signals = reading.signals().toBuilder();

@@ -14,6 +14,8 @@ public final class SelfReport {
     public static final String ENTRIES_WAITING = "reply-entries-waiting";
 
     private static final String STARTING = "reply-starting";
+    private static final String STOPPING = "reply-stopping";
+    private static final String OLDEST_WAIT = "reply-oldest-wait-seconds";
 
     private SelfReport() {}
 
@@ -22,7 +24,7 @@ public final class SelfReport {
         if (member.signals().isTrue(STARTING)) {
             return Serving.Reason.STARTING;
         }
-        return member.signals().isTrue("reply-stopping") ? Serving.Reason.STOPPING : null;
+        return member.signals().isTrue(STOPPING) ? Serving.Reason.STOPPING : null;
     }
 
     /** Whether both replies are of one process that is starting, and have the same indexes. */
@@ -39,7 +41,7 @@ public final class SelfReport {
 
     /** Whether the member leads, and a proposal has waited for longer than its clients do. */
     public static boolean hasOverdueProposal(WatchPlan plan, ObservedMember member) {
-        double seconds = member.signals().get("reply-oldest-wait-seconds");
+        double seconds = member.signals().get(OLDEST_WAIT);
         return seconds > 0
                 && member.signals().isTrue(Signal.LEADS)
                 && seconds * 1000 > proposalTimeout(plan).toMillis();

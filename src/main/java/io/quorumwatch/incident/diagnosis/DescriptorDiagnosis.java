@@ -16,6 +16,8 @@ import java.util.List;
 final class DescriptorDiagnosis implements Diagnosis {
 
     private static final String EXHAUSTED = "file-descriptors-exhausted";
+    private static final String OPEN = "open-fds";
+    private static final String LIMIT = "max-fds";
 
     /** Descriptors are freed and taken again all the time, so an exhausted process rarely reports exactly its limit. */
     private static final double EXHAUSTED_SHARE = 0.98;
@@ -25,8 +27,8 @@ final class DescriptorDiagnosis implements Diagnosis {
         List<Hypothesis> hypotheses = new ArrayList<>();
         for (MemberCase member : file.members()) {
             Signals signals = member.history().observed().signals();
-            double open = signals.get("open-fds");
-            double limit = signals.get("max-fds");
+            double open = signals.get(OPEN);
+            double limit = signals.get(LIMIT);
             // Counting needs a descriptor too. ZooKeeper reports -1 when it fails, which alone could have other
             // reasons.
             boolean uncountable = open < 0 && file.stands(Condition.CONNECTIONS_FAILING, member.name());

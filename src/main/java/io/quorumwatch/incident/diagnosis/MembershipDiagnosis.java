@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -64,7 +65,7 @@ final class MembershipDiagnosis implements Diagnosis {
                 .sorted()
                 // A member that runs alone may not report its id.
                 .filter(id ->
-                        responding.stream().noneMatch(member -> member.signals().get("alone") > 0))
+                        responding.stream().noneMatch(member -> member.signals().get(SignalNames.ALONE) > 0))
                 .filter(id -> state.resolve(id) == null
                         && file.committee().stream()
                                 .noneMatch(member -> member.links().to(id) == LinkState.UP))

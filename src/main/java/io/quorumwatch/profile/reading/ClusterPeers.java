@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.config.ClusterConfig;
@@ -32,9 +33,6 @@ final class ClusterPeers {
     /** What a scrape says about the member's peers. Null means that it says nothing. */
     record Result(
             @Nullable Map<String, Boolean> links, @Nullable List<MemberStatus.Peer> members) {}
-
-    /** The profile's signal for a member that serves without peers. It stays 1 only beside the rest of the cluster. */
-    private static final String ALONE = "alone";
 
     private final Profile profile;
     private final PeerNames names;
@@ -116,7 +114,7 @@ final class ClusterPeers {
         PageIndex page = PageIndex.of(profile.json().addTo(Page.EMPTY, scrape.responses()), null);
         return anotherLeads(scrape)
                 && profile.namedSignals().stream()
-                        .filter(signal -> signal.name().equals(ALONE))
+                        .filter(signal -> signal.name().equals(SignalNames.ALONE))
                         .flatMap(signal -> signal.sources().stream())
                         .flatMap(source -> page.samples(source.families().get(0)).stream())
                         .anyMatch(sample -> sample.value() == 1);
@@ -149,13 +147,13 @@ final class ClusterPeers {
             return new Result(null, null);
         }
         Instant now = scrape.answeredAt();
-        if (signals.get(ALONE) == 1
+        if (signals.get(SignalNames.ALONE) == 1
                 && (anotherLeads(scrape) || (members.size() > 1 && signals.get(Signal.LEADS) == 0))) {
             signals.set(Signal.IN_GROUP, 0);
             signals.set(Signal.LEADS, 0);
-        } else if (signals.get(ALONE) == 1) {
+        } else if (signals.get(SignalNames.ALONE) == 1) {
             // It is the whole cluster, as after a forced recovery.
-            signals.set(ALONE, 0);
+            signals.set(SignalNames.ALONE, 0);
         }
         if (profile.catalogue().topology() == Topology.EXTERNAL && followsFormerLeader(name, signals.build())) {
             signals.set(Signal.HEARS_LEADER, 0);

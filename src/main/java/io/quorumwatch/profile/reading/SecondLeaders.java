@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.reading;
 
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.source.scrape.Look;
 import java.time.Duration;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SecondLeaders {
 
     /** The signal that is 1 for such a member. */
-    public static final String ALONE = "alone";
+    public static final String ALONE = SignalNames.ALONE;
 
     /** The signal with the number of members that follow this leader, and no other. */
     public static final String FOLLOWERS = "own-followers";

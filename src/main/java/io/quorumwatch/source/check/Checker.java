@@ -10,6 +10,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.TlsFault;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
@@ -45,9 +46,6 @@ public final class Checker {
 
     /** Servers log each denied request. After a pass, the delay doubles from {@link Runner#RETRY_DELAY} up to this. */
     private static final Duration DENIED_DELAY = Duration.ofSeconds(30);
-
-    /** A member that cannot query its own server sets this signal. Only a check then shows whether that server runs. */
-    private static final String STATE_UNKNOWN = "state-unknown";
 
     private static final Pattern PORT_NUMBER = Pattern.compile("\\d{1,5}");
 
@@ -150,7 +148,7 @@ public final class Checker {
     public void onReading(MemberReading reading) {
         signals = reading.seen() ? reading.signals() : signals;
         updatePort();
-        List<Boolean> now = List.of(reading.seen(), applies(), signal(STATE_UNKNOWN) > 0);
+        List<Boolean> now = List.of(reading.seen(), applies(), signal(SignalNames.STATE_UNKNOWN) > 0);
         if (!now.equals(situation) || reading.restarted()) {
             situation = now;
             var unused = runner.runSoon();
