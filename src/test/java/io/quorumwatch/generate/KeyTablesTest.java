@@ -2,6 +2,7 @@ package io.quorumwatch.generate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.config.template.BodyTemplate;
 import io.quorumwatch.testing.ManualBlocks;
 import java.io.IOException;
@@ -21,7 +22,7 @@ class KeyTablesTest {
     /** Other definitions include the keys of these, and refer to their tables. The first includes the second. */
     private static final List<String> SHARED = List.of("endpoint", "client");
 
-    private final JsonNode definitions = new ObjectMapper().valueToTree(new Yaml().load(Files.readString(SCHEMA)));
+    private final ObjectNode definitions = new ObjectMapper().valueToTree(new Yaml().load(Files.readString(SCHEMA)));
 
     /** The schema's file leaves the presets to {@link ConfigSchema}. */
     KeyTablesTest() throws IOException {
