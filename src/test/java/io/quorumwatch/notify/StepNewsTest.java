@@ -166,7 +166,7 @@ class StepNewsTest {
         return List.of(
                 IncidentFact.of(IncidentFact.Kind.LEADING, List.of(leaders)),
                 IncidentFact.of(IncidentFact.Kind.WAS_UNREACHABLE, M2),
-                new IncidentFact(IncidentFact.Kind.LEADER_CHANGED, M2, List.of("m1"), openedAt, null));
+                new IncidentFact(IncidentFact.Kind.LEADER_CHANGED, M2, List.of("m1"), incident.openedAt, null));
     }
 
     @Test

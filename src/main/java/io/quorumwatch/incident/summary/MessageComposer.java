@@ -290,7 +290,10 @@ public final class MessageComposer {
                         ownFact(),
                         summary.durations().outages() > 1 ? "" : note,
                         leadershipMatters ? Prose.sentence(seen.leadership()) : "",
-                        outageStart())
+                        outageStart(),
+                        !explained && seen.has(Kind.SCRAPE_FAILING) && !seen.has(Kind.CERTIFICATE_REJECTED)
+                                ? Prose.sentence(seen.failure())
+                                : "")
                 .filter(sentence -> !sentence.equals(Prose.sentence(fault)))
                 .toList();
     }
