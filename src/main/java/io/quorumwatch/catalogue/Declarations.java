@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Internal: the single values of a profile that {@link Catalogue.Traits} lacks, because that record is released and cannot grow. Add such a
@@ -18,6 +20,9 @@ import java.util.stream.Stream;
  * @param pathSegments the segments of every path that the profile requests
  * @param loopbackCorrection see {@link RestartPolicy#loopbackCorrection}
  * @param interval the default of {@code poll-every}
+ * @param auxiliaryRoles the roles whose members are deployed several at a time
+ * @param dropoutWait how long a voter that responded but did not serve blocks the restart of its peers; zero for the usual wait
+ * @param startPause null if members may start under writes
  */
 public record Declarations(
         List<String> diagnoses,
@@ -26,7 +31,13 @@ public record Declarations(
         Set<String> pathSegments,
         String loopbackCorrection,
         LinkSource links,
-        Duration interval) {
+        Duration interval,
+        Set<String> auxiliaryRoles,
+        Duration dropoutWait,
+        @Nullable StartPause startPause) {
+
+    /** While the leader's signal is above 0, writes must pause before a member starts, as the message says. */
+    public record StartPause(String signal, String message) {}
 
     /** The scrape interval of a profile that gives none. */
     public static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(1);
@@ -52,7 +63,25 @@ public record Declarations(
                 readLinks(files, catalogue.topology()),
                 sections(files, "poll-every")
                         .flatMap(interval -> Stream.ofNullable(interval.optionalDuration()))
-                        .reduce(DEFAULT_INTERVAL, (inherited, own) -> own));
+                        .reduce(DEFAULT_INTERVAL, (inherited, own) -> own),
+                last(sections(files, "roles"))
+                        .map(roles -> Set.copyOf(roles.get("auxiliary").texts()))
+                        .orElse(Set.of()),
+                restartAdvice(files, "dropout-wait")
+                        .map(ProfileNode::optionalDuration)
+                        .orElse(Duration.ZERO),
+                restartAdvice(files, "pause-writes-for-start")
+                        .map(pause -> new StartPause(
+                                pause.get("signal").text(), pause.get("message").text()))
+                        .orElse(null));
+    }
+
+    private static Optional<ProfileNode> restartAdvice(List<ProfileNode> files, String key) {
+        return last(sections(files, "restart-advice").map(advice -> advice.get(key)));
+    }
+
+    private static Optional<ProfileNode> last(Stream<ProfileNode> nodes) {
+        return nodes.filter(node -> !node.isAbsent()).reduce((inherited, own) -> own);
     }
 
     private static Map<String, String> readDefaults(List<ProfileNode> files) {

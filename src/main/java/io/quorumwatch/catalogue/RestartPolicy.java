@@ -222,7 +222,9 @@ public record RestartPolicy(
                     "needs-dcs",
                     "reads-without-leader",
                     "shard",
-                    "loopback-address");
+                    "loopback-address",
+                    "dropout-wait",
+                    "pause-writes-for-start");
             shard = section.has("shard") ? signal(section.get("shard"), catalogue) : shard;
             if (section.has("reads-without-leader")) {
                 reads = reads(section.get("reads-without-leader"), catalogue);
@@ -252,8 +254,7 @@ public record RestartPolicy(
                         item.has("outage") && item.get("outage").flag()));
             }
             section.get("repair").items().forEach(item -> repairs.add(repair(item, catalogue)));
-            // An invalid text must fail when the profile loads, and not in a refusal.
-            String unused = section.get("loopback-address").optionalText();
+            validateDeclarations(section, catalogue);
         }
         return new RestartPolicy(
                 Set.copyOf(ignored),
@@ -264,6 +265,15 @@ public record RestartPolicy(
                 Set.copyOf(needsDcs),
                 reads,
                 shard);
+    }
+
+    /** What {@link Declarations} reads must fail when the profile loads, and not in a refusal. */
+    private static void validateDeclarations(ProfileNode section, Catalogue catalogue) {
+        var unusedText = section.get("loopback-address").optionalText();
+        var unusedWait = section.get("dropout-wait").optionalDuration();
+        if (section.has("pause-writes-for-start")) {
+            var unusedPause = reads(section.get("pause-writes-for-start"), catalogue);
+        }
     }
 
     private static Reads reads(ProfileNode node, Catalogue catalogue) {

@@ -104,9 +104,10 @@ public final class ProfileFile {
                 Set<String> only = Set.of(DEFAULT_ROLE);
                 return new Roles(only, DEFAULT_ROLE, only, only);
             }
-            node.allowOnly("all", "default", "voters", "in-group");
+            node.allowOnly("all", "default", "voters", "in-group", "auxiliary");
             node.get("all").nonEmpty().items().forEach(role -> Layers.checkName(role.text(), role));
             Set<String> all = Set.copyOf(node.get("all").texts());
+            var unused = roles(node.get("auxiliary"), all);
             return new Roles(
                     all,
                     node.get("default").oneOf(all, "role"),
