@@ -19,6 +19,7 @@ public final class RestartApprovals {
 
     private final Map<String, Decision> decisions = new HashMap<>();
     private final Function<String, Decision> decide;
+    private final StartPause startPause;
 
     public RestartApprovals(
             ClusterState state,
@@ -26,6 +27,7 @@ public final class RestartApprovals {
             List<Situation> situations,
             DcsHealth dcs,
             Instant now) {
+        startPause = new StartPause(state, now);
         decide = member -> {
             if (state.member(member) == null) {
                 return new Decision(null, "");
@@ -55,6 +57,11 @@ public final class RestartApprovals {
     /** Returns the sentence that says what the member's approved restart stops; empty if service continues or has stopped already. */
     public String price(String member) {
         return decision(member).price();
+    }
+
+    /** Returns the sentences that say to pause writes before the member starts; empty if it needs no pause. */
+    public Optional<String> startPause(String member) {
+        return startPause.before(member);
     }
 
     private Decision decision(String member) {

@@ -453,7 +453,7 @@ final class RestartCheck {
                 .or(this::checkRoles)
                 // This includes the target, whose restart would erase its history, also of a dropout that has only
                 // begun.
-                .or(() -> refuse(Reason.UNSTABLE, voters(quorum::isUnstable)))
+                .or(() -> refuse(Reason.UNSTABLE, voters(quorum::blocksRoutineRestart)))
                 .or(() -> refuse(Reason.STALE, target.up() || target.stopped() ? List.of() : List.of(target.name())));
     }
 
@@ -506,7 +506,7 @@ final class RestartCheck {
                 leaders().contains(target.name()),
                 blocking,
                 message.strip(),
-                stopsProcess ? warnings.all() : List.of(),
+                stopsProcess ? warnings.all() : reason.isSafe() ? warnings.ofStart() : List.of(),
                 stopsProcess && warnings.causesOutage(),
                 RefusalEnd.nextStep(reason, situations));
     }

@@ -3,6 +3,7 @@ package io.quorumwatch.restart;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.health.MemberState;
@@ -17,6 +18,7 @@ import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.state.Stability;
 import io.quorumwatch.state.picture.Change;
+import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -323,9 +325,25 @@ final class RestartQuorum {
     }
 
     /** Whether the member dropped out so recently that it may do so again during the restart. */
-    boolean isUnstable(ObservedMember member) {
+    private boolean isUnstable(ObservedMember member) {
         Stability stability = state.stability(member.name());
         return stability.interrupted() || now.isBefore(stability.unstableUntil());
+    }
+
+    /** Whether the voter's dropouts refuse a restart that repairs nothing. */
+    boolean blocksRoutineRestart(ObservedMember voter) {
+        return isUnstable(voter) || now.isBefore(blocksRoutineRestartUntil(voter));
+    }
+
+    /** The profile's longer wait protects only a peer that serves. A restart of the voter itself may be its remedy. */
+    Instant blocksRoutineRestartUntil(ObservedMember voter) {
+        Stability stability = state.stability(voter.name());
+        if (voter.equals(target) || !state.serving(target.name(), now).serves()) {
+            return stability.unstableUntil();
+        }
+        Duration wait = Declarations.of(state.plan().catalogue()).dropoutWait();
+        return Instants.later(
+                stability.unstableUntil(), stability.lastWitnessed().plus(wait));
     }
 
     /** How many new processes of the member have responded within this time. */

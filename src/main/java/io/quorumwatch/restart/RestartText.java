@@ -286,8 +286,8 @@ final class RestartText {
     private String stableAt(List<String> names) {
         return names.stream().anyMatch(name -> state.stability(name).interrupted())
                 ? "it has recovered and stayed stable"
-                : names.stream()
-                        .map(name -> state.stability(name).unstableUntil())
+                : members(names).stream()
+                        .map(quorum::blocksRoutineRestartUntil)
                         .max(Comparator.naturalOrder())
                         .orElseThrow()
                         .truncatedTo(ChronoUnit.SECONDS)

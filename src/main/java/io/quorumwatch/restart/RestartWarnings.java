@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What an approved restart of a running member still interrupts, or what must come before or after it. */
+/** What an approved restart still interrupts, or what must come before or after it. */
 record RestartWarnings(
         ClusterState state, ObservedMember target, Repairs repairs, RestartConditions conditions, Instant now) {
 
@@ -40,6 +40,11 @@ record RestartWarnings(
                     "The DCS was not checked: make sure that it accepts writes, or name its cluster in the parameter dcs.");
         }
         return warnings;
+    }
+
+    /** For a member that is not running. */
+    List<String> ofStart() {
+        return new StartPause(state, now).before(target.name()).stream().toList();
     }
 
     /** Where followers connect only to the leader, a link between two of them is first used in the election that this restart causes. */

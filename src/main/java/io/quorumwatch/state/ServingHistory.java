@@ -122,9 +122,14 @@ record ServingHistory(
         // An alarm or a defragmentation does not come back by itself.
         boolean explained = member.status().alarmed() || member.signals().isTrue(Signal.DEFRAGMENTING);
         boolean dropsOut = DROPOUTS.contains(next.reason()) && !explained && hadStarted();
-        Stability after = next.serves()
-                ? stability.serving(now)
-                : stability.withInterruption(stability.interrupted() || dropsOut);
+        Stability after;
+        if (next.serves()) {
+            after = stability.serving(now);
+        } else if (dropsOut && serving.serves()) {
+            after = stability.withWitnessedInterruption();
+        } else {
+            after = stability.withInterruption(stability.interrupted() || dropsOut);
+        }
         return new ServingHistory(
                 next,
                 after,

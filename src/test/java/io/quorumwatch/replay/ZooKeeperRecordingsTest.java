@@ -42,6 +42,23 @@ class ZooKeeperRecordingsTest {
         assertThat(replayed.healthAt(Replayed.END).healthy()).isFalse();
     }
 
+    /** Its follower served again at about 34 s. The restart of zookeeper-1 at 78 s stopped writes. */
+    @Test
+    void aFollowerThatDroppedOutBlocksItsPeersForTwoMinutesButNotItself() {
+        Replayed replayed = Replayed.of("recordings/zookeeper/lossy-follower");
+        double stop = replayed.secondOf(Instant.parse("2027-01-04T16:25:58.500Z"));
+
+        for (double second = 34; second < stop; second++) {
+            assertThat(replayed.adviceAt(second, "zookeeper-1").safe()).isFalse();
+            assertThat(replayed.adviceAt(second, "zookeeper-3").safe()).isFalse();
+        }
+        RestartAdvice advice = replayed.adviceAt(stop, "zookeeper-1");
+        assertThat(advice.reason()).isEqualTo(Reason.UNSTABLE);
+        assertThat(advice.message()).contains("zookeeper-2", "refused until 2027-01-04T16:27:1");
+        assertThat(replayed.adviceAt(stop, "zookeeper-2").safe()).isTrue();
+        assertThat(replayed.adviceAt(stop + 10, "zookeeper-1").reason()).isEqualTo(Reason.ALREADY_DOWN);
+    }
+
     @Test
     void aZxidGivesTheTermAndTheCommitIndex() {
         AgentConfig config =

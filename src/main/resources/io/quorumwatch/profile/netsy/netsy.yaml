@@ -248,6 +248,11 @@ group-signals:
   stored-revision: [{metrics: [netsy_primary_object_storage_revision], by-one-member: true}]
   buffer-bytes: [{metrics: [netsy_primary_chunk_buffer_bytes], by-one-member: true}]
   buffered-records: [{metrics: [netsy_primary_chunk_buffer_records], only-when-leading: true, by-one-member: true}]
+  # Above 0 while the Primary has buffered records, or its next write may be buffered. It reports no path before its first write.
+  buffers-writes:
+    - {metrics: [netsy_primary_chunk_buffer_records], zero-is-absent: true, only-when-leading: true, by-one-member: true}
+    - {metrics: [netsy_primary_write_path], labels: {path: quorum}, only-when-leading: true, by-one-member: true}
+    - {metrics: [netsy_info], not-labels: {quorum_config: disabled}, how: present, only-when-leading: true, by-one-member: true}
   snapshot-age: [{metrics: [netsy_primary_snapshot_age_seconds], by-one-member: true}]
   rollbacks:
     - {metrics: [netsy_primary_quorum_rollbacks_total], how: sum, by-one-member: true}
@@ -636,6 +641,11 @@ rules:
 
 restart-advice:
   reads-without-leader: {signal: in-group, message: "It still answers reads, which stop while it restarts."}
+  pause-writes-for-start:
+    signal: buffers-writes
+    message: >-
+      Before you start a node, pause writes and wait until netsy_primary_chunk_buffer_records is 0 on the Primary, or it can miss records.
+      Resume writes once it is healthy.
   refuse:
     - signal: consecutive-storage-errors
       of: any

@@ -97,6 +97,8 @@ charts:
 
 restart-advice:
   settings: {followers: synced_followers in /commands/monitor}
+  # A follower that loses packets resynchronizes and serves between its dropouts. If the quorum needs it, each dropout stops writes.
+  dropout-wait: 2m
   warn:
     # No command of the AdminServer shows them.
     - message: The agent counts all votes equally. If zoo.cfg has weight or group lines, check yourself that a quorum remains.
