@@ -6,6 +6,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.incident.diagnosis.Cause;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a restart or a reboot would also cause: a member that is merely absent, and the warnings that follow from that. Whatever is
@@ -48,7 +50,7 @@ final class RoutineWork {
     private final RecentAbsences.Notable notable;
     private final ConditionLookup lookup;
 
-    /** A rollout takes one member at a time. */
+    /** A rollout takes one member at a time, apart from those with an auxiliary role. */
     private final boolean severalDown;
 
     /** The members that have been down or starting in this incident. */
@@ -70,8 +72,12 @@ final class RoutineWork {
                 .filter(each ->
                         each.condition().equals(Condition.MEMBER_DOWN.key()) && each.firing() && !each.recovering())
                 .filter(each -> each.subject() == null || !notable.awaited().contains(each.subject()))
+                .filter(each -> !isAuxiliary(each.subject()))
                 .count();
-        severalDown = down + notable.awaited().size() > 1;
+        long awaited = notable.awaited().stream()
+                .filter(member -> !isAuxiliary(member))
+                .count();
+        severalDown = down + awaited > 1;
         affected.addAll(notable.awaited());
         affected.addAll(notable.wereAwaited());
         Impact impact = content.impact();
@@ -169,6 +175,15 @@ final class RoutineWork {
                         && (!condition.flapping() || notable.patched().contains(member))
                         && !notable.overdue().contains(member)
                         && facts(IncidentFact.Kind.FATAL_ERROR, member) == 0;
+    }
+
+    private boolean isAuxiliary(@Nullable String member) {
+        WatchPlan plan = lookup.plan();
+        if (plan == null) {
+            return false;
+        }
+        Set<String> roles = Declarations.of(plan.catalogue()).auxiliaryRoles();
+        return plan.members().stream().anyMatch(each -> each.name().equals(member) && roles.contains(each.role()));
     }
 
     private long facts(IncidentFact.Kind kind, String member) {

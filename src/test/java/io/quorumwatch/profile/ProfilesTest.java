@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ConfigVocabulary;
@@ -28,6 +29,19 @@ import org.junit.jupiter.api.Test;
 class ProfilesTest {
 
     private final Profiles profiles = Profiles.load();
+
+    @Test
+    void onlyTheSystemsThatNeedThemDeclareAuxiliaryRolesAndLongerWaits() {
+        Profiles profiles = Profiles.load();
+        for (String name : profiles.names()) {
+            Declarations declared = Declarations.of(profiles.profile(name).catalogue());
+            assertThat(declared.auxiliaryRoles())
+                    .as(name)
+                    .isEqualTo(Map.of("zipnet", Set.of("client"), "mosaik", Set.of("observer"))
+                            .getOrDefault(name, Set.of()));
+            assertThat(declared.dropoutWait().toMinutes()).as(name).isEqualTo(name.equals("zookeeper") ? 2 : 0);
+        }
+    }
 
     @Test
     void theJarsProfilesAreRightAndOverrideOnlyWhatTheCatalogueHas() {

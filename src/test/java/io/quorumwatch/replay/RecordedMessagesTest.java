@@ -20,8 +20,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -352,6 +354,40 @@ class RecordedMessagesTest {
                 .contains("member-stopped")
                 .doesNotContain("agent-dns-failing");
         assertThat(messages).isEmpty();
+    }
+
+    @Test
+    void publishersThatAreDeployedInPairsSendNothing() {
+        assertThat(play("recordings/zipnet/publishers-deployed-modelled").incidents())
+                .isNotEmpty();
+        assertThat(messages).isEmpty();
+    }
+
+    @Test
+    void publishersDoNotCountWhileTheirAbsenceIsStillAwaited(@TempDir Path copy) throws IOException {
+        playPublishers(copy, "thresholds: {}", "thresholds: {member-down: {warning: 15s}}");
+        assertThat(messages).isEmpty();
+    }
+
+    @Test
+    void twoAbsentMembersOfAnotherRoleAreReported(@TempDir Path copy) throws IOException {
+        playPublishers(copy, "role: client", "role: aggregator");
+        assertThat(messages).first().asString().contains("client-1", "client-2");
+    }
+
+    /** Replays the deployment of publishers with a changed configuration. */
+    private void playPublishers(Path copy, String setting, String replacement) throws IOException {
+        try (Stream<Path> files =
+                Files.list(Path.of("src/test/resources/recordings/zipnet/publishers-deployed-modelled"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        Path config = copy.resolve(RecordingFiles.CONFIG);
+        Files.writeString(config, Files.readString(config).replace(setting, replacement));
+        Replay replay = new Replay(TestClusters.loadAll(config).clusters(), Profiles.load(), Replay.Sight.ALL);
+        replay.showMessages(message -> messages.add(message.text()));
+        assertThat(Replayed.of(copy, replay).incidents()).isNotEmpty();
     }
 
     private List<String> messagesOf(String recording) {

@@ -7,7 +7,7 @@ extends: raft
 service: {needs: majority}
 terminology: {cluster: committee, link: bond, index: committed index}
 
-roles: {all: [committee, observer], default: committee, voters: [committee], in-group: [committee]}
+roles: {all: [committee, observer], default: committee, voters: [committee], in-group: [committee], auxiliary: [observer]}
 poll-every: 1s
 
 charts:

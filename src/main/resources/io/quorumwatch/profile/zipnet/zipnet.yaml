@@ -2,7 +2,7 @@
 extends: mosaik
 service: {needs: every-member, roles: [committee, aggregator]}
 
-roles: {all: [committee, aggregator, client], default: committee, voters: [committee], in-group: [committee]}
+roles: {all: [committee, aggregator, client], default: committee, voters: [committee], in-group: [committee], auxiliary: [client]}
 
 parameters:
   round-period: {type: duration, default: 3s}
