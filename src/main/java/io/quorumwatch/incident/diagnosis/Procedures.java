@@ -37,6 +37,7 @@ public final class Procedures {
     private static final int MAX_SHOWN_CHARACTERS = 400;
 
     private static final String LEADERLESS = "leader-absent.majority";
+    private static final String PAUSE_WRITES = "pause-writes";
 
     private final CaseFile file;
     private final Instant now;
@@ -88,8 +89,8 @@ public final class Procedures {
         Candidate first = ordered.get(0);
         Instruction own = approved(shown(ordered, noted), first.step(), approvals);
         Instruction logs = logsBefore(own, leaderless);
-        Instruction whole = inOrder(first, logs, whole(ordered, noted));
-        Instruction shown = inOrder(first, logs, own);
+        Instruction whole = inOrder(first, logs, withStartPause(whole(ordered, noted), approvals));
+        Instruction shown = inOrder(first, logs, withStartPause(own, approvals));
         List<Action> rest = whole.actions().stream()
                 .filter(action -> !shown.actions().contains(action))
                 .map(action -> action.restarts()
@@ -121,6 +122,21 @@ public final class Procedures {
     /** The majority's logs come first, unless all that is known is that a member does not respond. */
     private static Instruction inOrder(Candidate first, Instruction logs, Instruction own) {
         return Instruction.join(ObservedSteps.checksAbsentMember(first) ? List.of(own, logs) : List.of(logs, own));
+    }
+
+    /** Adds the pause of writes that a start needs, unless the step already has one. */
+    private static Instruction withStartPause(Instruction step, RestartApprovals approvals) {
+        if (step.actions().stream().anyMatch(action -> PAUSE_WRITES.equals(action.command()))) {
+            return step;
+        }
+        Action pause = new Action(Action.Kind.RUN, List.of(), 0, List.of(), PAUSE_WRITES, false, false);
+        return step.actions().stream()
+                .filter(action -> action.kind() == Action.Kind.START)
+                .flatMap(action -> action.members().stream())
+                .flatMap(member -> approvals.startPause(member).stream())
+                .findFirst()
+                .map(text -> Instruction.join(List.of(new Instruction(text, List.of(pause), List.of(), false), step)))
+                .orElse(step);
     }
 
     /** Their logs say why they elect nobody. Nothing may delay fencing, though. */
