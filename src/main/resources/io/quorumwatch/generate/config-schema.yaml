@@ -258,7 +258,7 @@ webhook:
     template-file: {is: text, description: "File with a Mustache template for the JSON body."}
     variables: {type: [object, "null"], additionalProperties: {is: text}, description: "Values for the template: chat_id for Telegram, and topic for ntfy."}
     absence-grace: &absence-grace {is: duration, description: "How long a member may be absent from a serving cluster before people are notified, or 0s. Default: 3m."}
-    repeat-every: &repeat-every {is: duration, description: "How often an open page is repeated to people, at least 1m. Default: never."}
+    repeat-every: &repeat-every {is: duration, description: "How often an open page is repeated to people, at least 1m. A warning is never repeated. Default: never."}
 
 slack:
   type: [object, string]
