@@ -40,8 +40,9 @@ class ThresholdMessagesVertxTest {
 
     @Test
     void theValueIsAFactOutsideTheSummaryAndItsChangeIsNoUpdate() {
-        assertThat(slack.requests().get(0).body())
-                .contains("The rule database-quota-low measured 0.558 on m1, and its limit is 0.4.");
+        assertThat(slack.requests().get(0).body()).doesNotContain("0.558");
+        assertThat(webhook.requests().get(0).body())
+                .contains("database-quota-low measured 0.558 on m1, and its limit is 0.4");
         assertThat(new JsonObject(webhook.requests().get(0).body()).getString("summary"))
                 .doesNotContain("0.558");
 

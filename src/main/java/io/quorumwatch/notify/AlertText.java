@@ -139,7 +139,7 @@ public final class AlertText {
         Message message = previous == null
                 ? composer.compose(note)
                 : composer.composeUpdate(note, previous, !thread(previous).equals(thread(summary.incident())));
-        return ThresholdText.addTo(message, summary.incident(), previous);
+        return ThresholdText.addTo(message, summary, previous);
     }
 
     /** Identifies the messages that belong together. Each outage, and each escalation of one, starts a new thread. */
@@ -211,7 +211,7 @@ public final class AlertText {
         Incident content = alert.content();
         if (!content.resolved()) {
             if (keepsReturning(content)) {
-                return "This fault keeps returning.";
+                return "This fault has occurred more than once.";
             }
             return context.absences().repeaters().isEmpty()
                     ? ""

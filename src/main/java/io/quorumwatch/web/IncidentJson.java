@@ -127,8 +127,8 @@ final class IncidentJson {
     }
 
     private static Message message(Incident incident, @Nullable WatchPlan plan) {
-        return ThresholdText.addTo(
-                new MessageComposer(new IncidentSummary(incident, plan)).compose(""), incident, null);
+        IncidentSummary summary = new IncidentSummary(incident, plan);
+        return ThresholdText.addTo(new MessageComposer(summary).compose(""), summary, null);
     }
 
     private static String summary(RankedCause cause, WatchPlan plan) {

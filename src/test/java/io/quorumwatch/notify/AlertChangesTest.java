@@ -229,7 +229,7 @@ class AlertChangesTest {
         fire(flapping);
 
         assertThat(world.slack.news()).hasSize(1);
-        assertThat(world.slack.last().json().encode()).contains("keeps returning");
+        assertThat(world.slack.last().json().encode()).contains("has occurred more than once");
     }
 
     @Test
@@ -238,7 +238,7 @@ class AlertChangesTest {
                 new IncidentCondition("partition", null, Severity.PAGE, Trouble.START.minusSeconds(60), true, null),
                 new IncidentCondition("member-lagging", "m2", Severity.WARNING, Trouble.START, true, null, true));
 
-        assertThat(world.slack.last().json().encode()).doesNotContain("keeps returning");
+        assertThat(world.slack.last().json().encode()).doesNotContain("has occurred more than once");
     }
 
     @Test
@@ -251,7 +251,7 @@ class AlertChangesTest {
                 new IncidentCondition("apply-stalled", "m2", Severity.PAGE, Trouble.START, true, null));
         world.advance(5);
 
-        assertThat(world.slack.last().json().encode()).doesNotContain("keeps returning");
+        assertThat(world.slack.last().json().encode()).doesNotContain("has occurred more than once");
     }
 
     @Test

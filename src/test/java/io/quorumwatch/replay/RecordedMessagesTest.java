@@ -319,7 +319,7 @@ class RecordedMessagesTest {
         assertThat(messagesOf("recordings/zipnet/one-after-another-modelled"))
                 .filteredOn(message -> message.contains("server-3 is submitting no partials"))
                 .isNotEmpty()
-                .noneMatch(message -> message.contains("keeps returning"));
+                .noneMatch(message -> message.contains("has occurred more than once"));
     }
 
     @Test

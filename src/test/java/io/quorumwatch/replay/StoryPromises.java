@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 public final class StoryPromises {
 
     private static final Pattern GOES_ON = Pattern.compile(
-            "keeps? (exiting|restarting|recurring|losing)|again and again|(is|are) (flapping|\\w+ing repeatedly)"
+            "keeps? (exiting|restarting|recurring|returning|losing)|again and again|(is|are) (flapping|\\w+ing repeatedly)"
                     + "|(restarts|changes) (repeatedly|too often)");
 
     private final Map<String, WatchPlan> plans;

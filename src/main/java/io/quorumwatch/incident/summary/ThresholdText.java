@@ -2,13 +2,15 @@ package io.quorumwatch.incident.summary;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
-import io.quorumwatch.bus.Situation;
-import java.util.List;
+import io.quorumwatch.catalogue.WatchPlan;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Adds a threshold rule's value to a message that has room for another fact. The summary leaves it out, because it changes all the time. */
+/**
+ * Adds the value of a user's threshold rule to a message that has room for another fact. It has no unit, so only the rule's author can read
+ * it. The summary leaves it out, because it changes all the time.
+ */
 public final class ThresholdText {
 
     private ThresholdText() {}
@@ -16,18 +18,20 @@ public final class ThresholdText {
     /**
      * Returns the message with the value of the rule that it is about.
      *
-     * @param previous the content of the reader's latest message, whose value an update does not repeat; null if there is none
+     * @param previous the content of the reader's latest message, whose value only a more severe update repeats; null if there is none
      */
-    public static Message addTo(Message message, Incident incident, @Nullable Incident previous) {
-        if (incident.resolved()) {
+    public static Message addTo(Message message, IncidentSummary summary, @Nullable Incident previous) {
+        Incident incident = summary.incident();
+        WatchPlan plan = summary.plan();
+        if (incident.resolved() || plan == null) {
             return message;
         }
 
-        List<String> explained =
-                Situation.leading(Situation.of(incident), incident.conditions()).explains();
-        Stream<String> values = explained.stream()
-                .filter(condition ->
-                        previous == null || valueOf(condition, previous).isEmpty())
+        Stream<String> values = summary.leading().explains().stream()
+                .filter(condition -> isUsersRule(condition, plan))
+                .filter(condition -> previous == null
+                        || incident.severity().compareTo(previous.severity()) > 0
+                        || valueOf(condition, previous).isEmpty())
                 .flatMap(condition -> valueOf(condition, incident).stream())
                 .limit(1)
                 .map(value -> "The rule " + value + ".");
@@ -36,6 +40,11 @@ public final class ThresholdText {
                 Stream.concat(message.facts().stream(), values).toList(),
                 message.step(),
                 message.details());
+    }
+
+    private static boolean isUsersRule(String condition, WatchPlan plan) {
+        return plan.catalogue().runbook().stream()
+                .anyMatch(file -> !file.isBuiltIn() && file.get("rules").has(condition));
     }
 
     private static Optional<String> valueOf(String condition, Incident incident) {

@@ -21,7 +21,7 @@ causes:
   member-stopped:
     explains: [sync-behind]
   crash-loop:
-    summary: "The node keeps exiting and starting again."
+    summary: "The node has exited and started repeatedly."
     when: [crash-loop]
     explains: [member-down, member-unready, member-booting, component-stalled, sync-behind, progress, leadership]
     before: member-stopped
@@ -30,12 +30,12 @@ causes:
         brief: &crash-loop-brief >-
           {crash-log} to see why it exits. Keep its database and RocksDB directories.
         step: >-
-          {member} reported: {detail.says}. To find out why it keeps exiting, {exit-log}. Keep its database. If that went back to older data,
+          {member} reported: {detail.says}. To find out why it exited, {exit-log}. Keep its database. If that went back to older data,
           RocksDB is ahead of it, and needs an empty volume.
         action: {inspect: log}
       - brief: *crash-loop-brief
         step: >-
-          To find out why {member} keeps exiting, {exit-log}. Keep its database. If that went back to older data, RocksDB is ahead of it, and
+          To find out why {member} exited, {exit-log}. Keep its database. If that went back to older data, RocksDB is ahead of it, and
           needs an empty volume.
         action: {inspect: log}
   member-unready:

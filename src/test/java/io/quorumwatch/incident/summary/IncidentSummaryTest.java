@@ -19,9 +19,11 @@ import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,6 +185,27 @@ class IncidentSummaryTest {
 
         severity = Severity.WARNING;
         assertThat(updateAfter(page).factText()).startsWith("The severity fell");
+    }
+
+    @Test
+    void onlyAUsersOwnRuleStatesItsValue() throws Exception {
+        String profile = "{extends: etcd, rules: {index-high: {value: commit-index, above: 5}}}";
+        WatchPlan plan = Profiles.load()
+                .with(List.of(new UserProfile.File(Path.of("own.yaml"), profile)))
+                .profile("own")
+                .plan(CLUSTER);
+
+        assertThat(factsOfRule("index-high", plan)).containsExactly("The rule index-high measured 7.");
+        assertThat(factsOfRule("database-quota-low", plan)).isEmpty();
+    }
+
+    private List<String> factsOfRule(String rule, WatchPlan plan) {
+        add(Kind.THRESHOLD, rule + " measured 7", "m1");
+        conditions = List.of(rule);
+        causes = List.of(cause(rule, "m1 exceeds a limit", rule, "m1").asProven());
+        IncidentSummary summary = new IncidentSummary(incident(), plan);
+        return ThresholdText.addTo(new MessageComposer(summary).compose(""), summary, null)
+                .facts();
     }
 
     private Message updateAfter(Incident previous) {
