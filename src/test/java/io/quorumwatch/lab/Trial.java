@@ -45,8 +45,8 @@ final class Trial {
 
     private static final Duration SECOND_REPAIR_AFTER = Duration.ofSeconds(45);
 
-    /** Longer than a crash loop or a flapping link stays firing after its repair. */
-    private static final Duration RESOLUTION_TIMEOUT = Duration.ofMinutes(12);
+    /** Longer than the 15 minutes for which leader changes count. */
+    private static final Duration RESOLUTION_TIMEOUT = Duration.ofMinutes(17);
 
     private static final Duration LAST_MESSAGE = Duration.ofSeconds(5);
 
