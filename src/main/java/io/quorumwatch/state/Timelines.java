@@ -7,14 +7,14 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The timelines that members have reported since the last primary was seen to lead. Immutable.
+ * The timelines that members have reported since the last primary began to lead on its own. Immutable.
  *
  * <p>A stopping node reports no timeline, so its last scrape is not enough. Older reports are dropped, because a restore can lower the timeline.
  *
- * @param highest each member's highest timeline in that time, in any role
+ * @param reported the last primary's highest timeline in that time, in any role, and each other member's latest one
  * @param ledOn the timeline on which each member last led, at any time
  */
-record Timelines(Map<String, Double> highest, Map<String, Double> ledOn) {
+record Timelines(Map<String, Double> reported, Map<String, Double> ledOn) {
 
     static final Timelines NONE = new Timelines(Map.of(), Map.of());
 
@@ -25,25 +25,27 @@ record Timelines(Map<String, Double> highest, Map<String, Double> ledOn) {
             return this;
         }
         boolean leads = scraped.signals().isTrue(Signal.LEADS);
-        Map<String, Double> nextHighest = leads && isLastPrimary ? new HashMap<>() : new HashMap<>(highest);
-        nextHighest.merge(scraped.name(), timeline, Math::max);
+        // A replaced primary can keep its claim for a while, and must not erase what its former replicas have shown.
+        boolean begins = leads && isLastPrimary && !Double.valueOf(timeline).equals(reported.get(scraped.name()));
+        Map<String, Double> nextReported = begins ? new HashMap<>() : new HashMap<>(reported);
+        nextReported.merge(scraped.name(), timeline, (before, now) -> isLastPrimary ? Math.max(before, now) : now);
         Map<String, Double> nextLedOn = new HashMap<>(ledOn);
         if (leads) {
             nextLedOn.put(scraped.name(), timeline);
         }
-        return new Timelines(nextHighest, nextLedOn);
+        return new Timelines(nextReported, nextLedOn);
     }
 
     Timelines retain(Set<String> members) {
-        Timelines retained = new Timelines(new HashMap<>(highest), new HashMap<>(ledOn));
-        retained.highest.keySet().retainAll(members);
+        Timelines retained = new Timelines(new HashMap<>(reported), new HashMap<>(ledOn));
+        retained.reported.keySet().retainAll(members);
         retained.ledOn.keySet().retainAll(members);
         return retained;
     }
 
     /** Whether another member has followed a primary on a timeline that this one never reached. */
     boolean isBehind(String member) {
-        return hasFollowerAbove(highest.getOrDefault(member, Double.NaN));
+        return hasFollowerAbove(reported.getOrDefault(member, Double.NaN));
     }
 
     /** Whether any member, this one included, has followed a primary on a later timeline than the one on which this one led. */
@@ -53,7 +55,7 @@ record Timelines(Map<String, Double> highest, Map<String, Double> ledOn) {
 
     /** A replica that was promoted by hand begins a timeline too, which shows no other primary. */
     private boolean hasFollowerAbove(double timeline) {
-        return highest.entrySet().stream()
+        return reported.entrySet().stream()
                 .anyMatch(each -> each.getValue() > timeline && !each.getValue().equals(ledOn.get(each.getKey())));
     }
 }

@@ -153,6 +153,31 @@ class UnconfiguredPrimaryTest {
     }
 
     @Test
+    void aReplacedPrimaryThatOutlivesItsReplicasIsStillOutdated() {
+        SignalCluster cluster = withPrimary();
+        cluster.member(0).set("holds-lock", 0);
+        List.of(1, 2).forEach(replica -> cluster.member(replica).set("term", 2));
+        cluster.run(15);
+        List.of(1, 2).forEach(replica -> cluster.member(replica).stop());
+        cluster.run(2);
+        stopAll(cluster);
+
+        assertThat(isOutdated(cluster)).isTrue();
+    }
+
+    @Test
+    void aRebuiltReplicaOutdatesNoPrimaryByItsFormerTimeline() {
+        SignalCluster cluster = withPrimary();
+        cluster.member(1).set("streaming", 0).set("term", 2);
+        cluster.run(5);
+        cluster.member(1).set("streaming", 1).set("term", 1);
+        cluster.run(5);
+        stopAll(cluster);
+
+        assertThat(isOutdated(cluster)).isFalse();
+    }
+
+    @Test
     void timelinesFromBeforeARestoreAreForgotten() {
         SignalCluster cluster = afterSwitchover();
         cluster.members.forEach(member -> member.set("term", 5));
