@@ -181,6 +181,24 @@ class FollowerCrashLoopTest {
         assertThat(cluster.incident().severity()).isEqualTo(Severity.PAGE);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {70, 200})
+    void aLoopingLeadersPageDoesNotYieldToAStoppedFollower(int uptimeSeconds) {
+        watch("profile: patroni", 3);
+        cluster.member(2).stop();
+        cluster.run(10);
+        for (int crash = 1; crash <= 5; crash++) {
+            cluster.member(0).stop();
+            cluster.run(2);
+            cluster.member(0).start();
+            cluster.run(uptimeSeconds);
+            if (crash > 3) {
+                assertThat(message().title()).contains("m0 restarted");
+                assertThat(message().step()).contains("m0");
+            }
+        }
+    }
+
     private Message message() {
         WatchPlan plan = cluster.watch.clusterState().plan();
         return new MessageComposer(new IncidentSummary(cluster.incident(), plan)).compose("");

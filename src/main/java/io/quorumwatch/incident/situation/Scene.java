@@ -253,18 +253,34 @@ public record Scene(
         return found(Condition.CRASH_LOOP.key())
                 .filter(each -> !yieldsToAbsentMember(each))
                 .filter(each -> each.basis() == Basis.PROOF
+                        || pagesBesideAbsence(each)
                         || ((each.isProven() || !isDown()) && Proposal.loopLasts(starts(each), now)));
     }
 
     /** Whether it is the crash loop of a member that serves now, while another member is down. A later row then states it. */
     boolean yieldsToAbsentMember(Candidate finding) {
-        return finding.is(Condition.CRASH_LOOP.key())
-                && serves(finding)
-                && (!pages(finding) || hasSettled(finding))
-                && facts.stream()
-                        .filter(fact -> fact.kind().isAbsence())
-                        .flatMap(fact -> fact.members().stream())
-                        .anyMatch(member -> finding.subjects().noneMatch(member::equals));
+        if (!finding.is(Condition.CRASH_LOOP.key()) || !serves(finding)) {
+            return false;
+        }
+        if (!pages(finding)) {
+            return absentBeside(finding).findAny().isPresent();
+        }
+        // A page for a looping leader must not say only to start a follower.
+        return hasSettled(finding)
+                && finding.subjects().noneMatch(file.leaders()::contains)
+                && absentBeside(finding).anyMatch(file.state().membership().voters()::contains);
+    }
+
+    private Stream<String> absentBeside(Candidate loop) {
+        return facts.stream()
+                .filter(fact -> fact.kind().isAbsence())
+                .flatMap(fact -> fact.members().stream())
+                .filter(member -> loop.subjects().noneMatch(member::equals));
+    }
+
+    /** A page that does not yield must keep its row between two distant starts, or the absent member would lead after all. */
+    private boolean pagesBesideAbsence(Candidate loop) {
+        return pages(loop) && serves(loop) && absentBeside(loop).findAny().isPresent();
     }
 
     private boolean pages(Candidate loop) {
