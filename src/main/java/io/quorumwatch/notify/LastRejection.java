@@ -27,6 +27,15 @@ final class LastRejection {
         }
     }
 
+    /**
+     * Records that the receiver has accepted a message from another agent of the fleet. A standby may never send one itself, so its alert ends
+     * and its heartbeat resumes. The error stays, because its own key may differ.
+     */
+    void deliveredByPeer() {
+        includesPage = false;
+        reported = false;
+    }
+
     void clear() {
         error = null;
         includesPage = false;

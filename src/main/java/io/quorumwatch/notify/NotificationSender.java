@@ -51,7 +51,7 @@ final class NotificationSender {
     private final DeliveryContext shared;
     private final Listener listener;
     private final Alarm pause;
-    private final LastRejection lastRejection = new LastRejection();
+    private final LastRejection lastRejection;
 
     private Duration backoff = MIN_BACKOFF;
     private String fingerprint = "";
@@ -75,6 +75,7 @@ final class NotificationSender {
         this.listener = listener;
         attempts = new AttemptHistory(shared);
         outbox = new Outbox(receiver, attempts, shared);
+        lastRejection = outbox.lastRejection();
         protocol = receiver.integration().delivery(outbox, transport);
         reconciler = new Reconciler(outbox, protocol);
         pause = new Alarm(timers, shared.clock(), this::proceed);

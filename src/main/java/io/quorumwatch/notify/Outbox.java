@@ -37,6 +37,7 @@ public final class Outbox {
     private final DeliveryContext shared;
     private final MessageRecorder recorder;
     private final Silences silences;
+    private final LastRejection lastRejection = new LastRejection();
 
     /** Once the receiver has failed {@link #ATTEMPTS_PER_TURN} times in a row, its backoff is long and a turn has one attempt. */
     private int failuresInARow;
@@ -54,6 +55,10 @@ public final class Outbox {
 
     public MessageRecorder recorder() {
         return recorder;
+    }
+
+    LastRejection lastRejection() {
+        return lastRejection;
     }
 
     Silences silences() {

@@ -166,7 +166,9 @@ final class Receivers {
         if (isCovered(receiver)) {
             incident.coveredReceiverFails(name, failure, now);
         } else {
-            incident.receiverFails(name, failure, sender.outbox().missesPage(), now);
+            // After an old rejection, a page that is merely on its way has not been missed.
+            boolean missesPage = sender.failure() != null && sender.outbox().missesPage();
+            incident.receiverFails(name, failure, missesPage, now);
         }
     }
 

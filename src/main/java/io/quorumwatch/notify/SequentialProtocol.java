@@ -210,6 +210,9 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
     private void complete(Delivery delivery, Alert sent, boolean sentHere) {
         boolean first = !delivery.hasAccepted(sent);
         delivery.accepted(sent, sentHere, shared.nanos());
+        if (first && !sentHere) {
+            outbox.lastRejection().deliveredByPeer();
+        }
         if (first && !delivery.retired) {
             record(delivery, sent, sentHere);
         }
