@@ -208,11 +208,21 @@ public final class Statements {
     /** The lab stops members to repair or restart them, and a repair can leave a fault of its own. */
     private boolean isSideEffect(RankedCause cause, long at) {
         // The lab elects Netsy's Primary before the other nodes have registered.
-        if ((at > truth.firstRepairAt() && !cause.recovered()) || cause.cause().equals("primary-node-count-stale")) {
+        if ((isRepaired(cause.subjects(), at) && !cause.recovered())
+                || cause.cause().equals("primary-node-count-stale")) {
             return true;
         }
         return cause.cause().equals("member-stopped")
                 && cause.subjects().stream().noneMatch(member -> ground.keepsProcess(member, truth.injectedAt(), at));
+    }
+
+    /** Between a pair's two repairs, only a cause about the repaired fault's members can be a side effect. */
+    private boolean isRepaired(List<String> subjects, long at) {
+        return at > truth.repairedAt()
+                || truth.faults().stream()
+                        .anyMatch(fault -> at > truth.repairOf(fault)
+                                && !subjects.isEmpty()
+                                && fault.members().containsAll(subjects));
     }
 
     private static String name(RankedCause cause) {

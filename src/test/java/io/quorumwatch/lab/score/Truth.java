@@ -66,10 +66,6 @@ public record Truth(
         return fault.repairedAt() == 0 ? repairedAt : fault.repairedAt();
     }
 
-    long firstRepairAt() {
-        return faults.stream().mapToLong(this::repairOf).min().orElse(repairedAt);
-    }
-
     /** Whether the trial followed two faults, one after the other, to the incident's resolution. */
     boolean followsPair() {
         return faults.size() == 2 && faults.get(0).repairedAt() != 0;
