@@ -125,7 +125,7 @@ public final class MessageComposer {
 
     /** The members or links that the title's fault is about. */
     public List<String> subjectsOfTitle() {
-        return faults.main().members();
+        return faults.isBesideRiskToData() ? List.of() : faults.main().members();
     }
 
     /** Whether the open incident only waits for its recovery period: every member serves, no fault is left, and no data was lost. */

@@ -104,7 +104,8 @@ remedies:
   safe-message-unverified:
     - if: [detail.says]
       brief: >-
-        Compare the message with its source log on an independent node. On {member}, {detail.says}.
+        Compare the message with its source log on an independent node. GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched lists
+        it. On {member}, {detail.says}.
       check: &compare-with-source >-
         A message became safe or final without being verified; it may still be valid.
         Find it in GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched and compare it with its source log on an independent node.

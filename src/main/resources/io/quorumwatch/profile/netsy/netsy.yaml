@@ -645,7 +645,7 @@ restart-advice:
     signal: buffers-writes
     message: >-
       Before you start a node, pause writes and wait until netsy_primary_chunk_buffer_records is 0 on the Primary, or it can miss records.
-      Resume writes once it is healthy.
+      If it does not fall, repair object storage first. Resume writes once the node is healthy.
   refuse:
     - signal: consecutive-storage-errors
       of: any
