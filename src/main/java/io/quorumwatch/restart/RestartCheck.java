@@ -204,7 +204,12 @@ final class RestartCheck {
         }
         List<ObservedMember> others = standIns.serving();
         if (others.stream().anyMatch(member -> !isStale(member, notBefore))) {
-            return Optional.empty();
+            return standIns.scansUnlike(others)
+                    ? Optional.of(advice(
+                            Reason.PROFILE_CONSTRAINT,
+                            List.of(target.name()),
+                            text.onlyScanned(names(others, member -> true))))
+                    : Optional.empty();
         }
         return refuse(Reason.NOT_LOOKED_YET, names(state.members(), member -> member.latest() == null))
                 .or(() -> refuse(Reason.STALE, names(others, member -> true)))

@@ -2,6 +2,7 @@ package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Topology;
@@ -152,6 +153,11 @@ final class RestartText {
         return render(
                 target.name() + " lacks the writes of a later {term:leader}, and could be promoted if it starts first."
                         + " This ends when there is a {term:leader} again.");
+    }
+
+    String onlyScanned(List<String> behind) {
+        return "Message scanning is behind on " + Prose.list(behind) + ", so messages could go unverified without "
+                + target + ". This ends when another node of its chain has caught up.";
     }
 
     String sharedId() {

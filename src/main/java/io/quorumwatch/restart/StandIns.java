@@ -1,5 +1,6 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -9,6 +10,9 @@ import java.util.List;
 
 /** Where any one member is enough for service: the other members that the target's clients can use instead. */
 record StandIns(ClusterState state, ObservedMember target, Instant now) {
+
+    /** Longer than a scan of messages trails a healthy node. */
+    private static final double MAX_UNREAD_SECONDS = 30;
 
     /** A member whose shard is unknown may belong to the target's. */
     List<ObservedMember> all() {
@@ -29,6 +33,12 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
         return all().stream()
                 .filter(member -> providers.serves(member) && (shardSignal().isEmpty() || sharesShard(member)))
                 .toList();
+    }
+
+    /** Whether messages are scanned through the target, and through none of these members, as when their calls for logs fail. */
+    boolean scansUnlike(List<ObservedMember> members) {
+        return target.current(Signal.MESSAGES_UNREAD) <= MAX_UNREAD_SECONDS
+                && members.stream().allMatch(member -> member.current(Signal.MESSAGES_UNREAD) > MAX_UNREAD_SECONDS);
     }
 
     private boolean sharesShard(ObservedMember member) {
