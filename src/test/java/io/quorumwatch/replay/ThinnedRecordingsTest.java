@@ -73,6 +73,10 @@ class ThinnedRecordingsTest {
             entry(
                     "patroni/unconfigured-primary-lost",
                     new Limit("the outage shows late, and ends before the next round", List.of(), false)),
+            entry(
+                    "etcd/full-disk-then-reboot",
+                    onlyWarns("the restarts and an outage of one interval fall between scrapes")),
+            entry("etcd/one-way-outbound.kill-follower", onlyWarns("the outage is shorter than two intervals")),
             entry("consul/cut-off-reader", new Limit(CUT_OFF, List.of(), false)),
             entry("consul/gossip-blocked", onlyWarns(CUT_OFF)),
             entry("consul/isolate-follower", onlyWarns(CUT_OFF)),
