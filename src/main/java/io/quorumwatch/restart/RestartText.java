@@ -157,7 +157,7 @@ final class RestartText {
 
     String onlyScanned(List<String> behind) {
         return "Message scanning is behind on " + Prose.list(behind) + ", so messages could go unverified without "
-                + target + ". This ends when another node of its chain has caught up.";
+                + target.name() + ". This ends when another node of its chain has caught up.";
     }
 
     String sharedId() {
