@@ -199,6 +199,18 @@ class FollowerCrashLoopTest {
         }
     }
 
+    @Test
+    void aLoopingLeaderDoesNotHideThePageOfAnotherMember() {
+        watch("profile: patroni, thresholds: {member-down: {page: 10s}}", 3);
+        crash(0, 4);
+        cluster.member(2).failure = ScrapeFailure.TIMEOUT;
+        cluster.run(40);
+
+        assertThat(message().title()).isEqualTo("c is serving, but m2 is unresponsive");
+        assertThat(message().facts().get(0)).startsWith("Also, m0 restarted");
+        assertThat(message().step()).contains("m2");
+    }
+
     private Message message() {
         WatchPlan plan = cluster.watch.clusterState().plan();
         return new MessageComposer(new IncidentSummary(cluster.incident(), plan)).compose("");

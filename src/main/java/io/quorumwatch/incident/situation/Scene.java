@@ -262,7 +262,7 @@ public record Scene(
         if (!finding.is(Condition.CRASH_LOOP.key()) || !serves(finding)) {
             return false;
         }
-        if (!pages(finding)) {
+        if (!pages(finding) || isDown() || absentBeside(finding).anyMatch(this::isPagedFor)) {
             return absentBeside(finding).findAny().isPresent();
         }
         // A page for a looping leader must not say only to start a follower.
@@ -287,9 +287,17 @@ public record Scene(
         return published.stream()
                 .filter(each -> loop.is(each.condition())
                         && Objects.equals(each.subject(), loop.id().subject()))
-                .anyMatch(each -> each.unplanned()
-                        && !each.recovering()
-                        && each.severity().pages());
+                .anyMatch(Scene::isPage);
+    }
+
+    private boolean isPagedFor(String member) {
+        return published.stream().anyMatch(each -> member.equals(each.subject()) && isPage(each));
+    }
+
+    private static boolean isPage(IncidentCondition condition) {
+        return condition.unplanned()
+                && !condition.recovering()
+                && condition.severity().pages();
     }
 
     private boolean hasSettled(Candidate loop) {
