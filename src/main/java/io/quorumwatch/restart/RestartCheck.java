@@ -206,7 +206,7 @@ final class RestartCheck {
         if (others.stream().anyMatch(member -> !isStale(member, notBefore))) {
             return standIns.scansUnlike(others)
                     ? Optional.of(advice(
-                            Reason.PROFILE_CONSTRAINT,
+                            Reason.LAST_SERVING,
                             List.of(target.name()),
                             text.onlyScanned(names(others, member -> true))))
                     : Optional.empty();

@@ -1,6 +1,7 @@
 package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -12,7 +13,7 @@ import java.util.List;
 record StandIns(ClusterState state, ObservedMember target, Instant now) {
 
     /** Longer than a scan of messages trails a healthy node. */
-    private static final double MAX_UNREAD_SECONDS = 30;
+    private static final double MIN_UNREAD_SECONDS = 30;
 
     /** A member whose shard is unknown may belong to the target's. */
     List<ObservedMember> all() {
@@ -37,8 +38,9 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
 
     /** Whether messages are scanned through the target, and through none of these members, as when their calls for logs fail. */
     boolean scansUnlike(List<ObservedMember> members) {
-        return target.current(Signal.MESSAGES_UNREAD) <= MAX_UNREAD_SECONDS
-                && members.stream().allMatch(member -> member.current(Signal.MESSAGES_UNREAD) > MAX_UNREAD_SECONDS);
+        double behind = Math.max(MIN_UNREAD_SECONDS, state.plan().limit(Limit.MESSAGES_UNREAD_SECONDS) / 2);
+        return target.current(Signal.MESSAGES_UNREAD) <= behind
+                && members.stream().allMatch(member -> member.current(Signal.MESSAGES_UNREAD) > behind);
     }
 
     private boolean sharesShard(ObservedMember member) {

@@ -15,7 +15,7 @@ class InteropRestartAdviceTest {
         Replayed replayed = Replayed.of("recordings/interop/logs-fail-modelled");
 
         assertThat(replayed.adviceAt(12, "op-2").safe()).as("before the fault").isTrue();
-        assertThat(replayed.adviceAt(58, "op-2").reason()).isEqualTo(RestartAdvice.Reason.PROFILE_CONSTRAINT);
+        assertThat(replayed.adviceAt(58, "op-2").reason()).isEqualTo(RestartAdvice.Reason.LAST_SERVING);
         assertThat(replayed.adviceAt(58, "op-2").message()).contains("behind on op-1,", "without op-2.");
         assertThat(replayed.adviceAt(58, "op-1").safe()).as("the failing node").isTrue();
         assertThat(replayed.adviceAt(58, "base-1").safe())
