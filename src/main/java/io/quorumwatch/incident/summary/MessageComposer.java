@@ -100,11 +100,12 @@ public final class MessageComposer {
         }
 
         List<String> facts = new ArrayList<>(message.facts());
-        // The facts can say why a more severe alert cannot wait.
-        if (!standsAlone && rise <= 0) {
+        if (!standsAlone) {
+            // Any fact but the start of the outage can say why a more severe alert cannot wait.
+            facts.removeIf(fact -> earlier.facts().contains(fact)
+                    && (rise > 0 ? fact.equals(outageStart()) : !isAlwaysRepeated(fact, message.title())));
             boolean sameOutages =
                     before.durations().outages() == summary.durations().outages();
-            facts.removeIf(fact -> earlier.facts().contains(fact) && !isAlwaysRepeated(fact, message.title()));
             facts.removeIf(fact -> sameOutages && fact.equals(pastOutage()));
         }
 
