@@ -3,6 +3,7 @@ package io.quorumwatch.replay;
 import static io.quorumwatch.replay.Replayed.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.restart.RestartAdvice;
@@ -65,7 +66,13 @@ class NetsyOperationsTest {
     void noStepRestartsARepairedNode(String name, String from, String to, String node) {
         for (double at = second(name, from); at <= second(name, to); at++) {
             assertThat(replay(name).incidentAt(at).causes()).allSatisfy(cause -> {
-                assertThat(cause.next()).doesNotContain("restart " + node, "applies to " + node, "Continue with");
+                assertThat(cause.next()).doesNotContain("restart " + node, "Continue with");
+                assertThat(cause.restarts()).doesNotContain(node);
+                if (cause.next().contains("applies to " + node)) {
+                    assertThat(cause.firstStep().actions())
+                            .extracting(Action::kind)
+                            .containsOnly(Action.Kind.INSPECT);
+                }
                 assertThat(cause.recovered() || !cause.subjects().contains(node))
                         .as("%s", cause)
                         .isTrue();
