@@ -145,11 +145,18 @@ final class NetworkDiagnosis {
         return shape.fragments() == null ? "members" : "partitions " + shape.fragments();
     }
 
+    /** Names the smaller side. Of two halves, either can be the one that is cut off, so it names both. */
     private static String between(CaseFile file, List<List<String>> parts) {
-        return parts.size() == 2
-                ? Fact.list(Collections.min(parts, Comparator.comparingInt(List::size))) + " and the other "
-                        + file.term("members")
-                : "all " + file.term("members");
+        if (parts.size() != 2) {
+            return "all " + file.term("members");
+        }
+        List<String> smaller = Collections.min(parts, Comparator.comparingInt(List::size));
+        if (2 * smaller.size() < file.committee().size()) {
+            return Fact.list(smaller) + " and the other " + file.term("members");
+        }
+        String first = Fact.list(parts.get(0));
+        String second = Fact.list(parts.get(1));
+        return smaller.size() == 1 ? first + " and " + second : first + " on one side, and " + second + " on the other";
     }
 
     /** The members that came back recently, if all other members are connected to each other. */
