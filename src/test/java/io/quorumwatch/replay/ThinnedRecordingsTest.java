@@ -77,6 +77,7 @@ class ThinnedRecordingsTest {
                     "etcd/full-disk-then-reboot",
                     onlyWarns("the restarts and an outage of one interval fall between scrapes")),
             entry("etcd/one-way-outbound.kill-follower", onlyWarns("the outage is shorter than two intervals")),
+            entry("vault/isolate-follower.kill-follower", onlyWarns("the outage is shorter than one interval")),
             entry("consul/cut-off-reader", new Limit(CUT_OFF, List.of(), false)),
             entry("consul/gossip-blocked", onlyWarns(CUT_OFF)),
             entry("consul/isolate-follower", onlyWarns(CUT_OFF)),
