@@ -206,7 +206,7 @@ final class RestartCheck {
         if (others.stream().anyMatch(member -> !isStale(member, notBefore))) {
             return standIns.scansUnlike(others)
                     ? Optional.of(advice(
-                            Reason.LAST_SERVING,
+                            Reason.PROFILE_CONSTRAINT,
                             List.of(target.name()),
                             text.onlyScanned(names(others, member -> true))))
                     : Optional.empty();
