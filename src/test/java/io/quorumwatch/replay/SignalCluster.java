@@ -25,6 +25,7 @@ final class SignalCluster {
     static final class Member {
         final String name;
         final Map<String, Double> signals = new HashMap<>();
+        final Map<String, Boolean> links = new HashMap<>();
         MemberStatus status = MemberStatus.NONE;
         ScrapeFailure failure;
         private boolean restarted;
@@ -66,7 +67,7 @@ final class SignalCluster {
                     false,
                     restarted,
                     values.build(),
-                    Map.of(),
+                    Map.copyOf(links),
                     name,
                     null,
                     null,

@@ -156,7 +156,9 @@ final class NetworkDiagnosis {
         }
         String first = Fact.list(parts.get(0));
         String second = Fact.list(parts.get(1));
-        return smaller.size() == 1 ? first + " and " + second : first + " on one side, and " + second + " on the other";
+        return smaller.size() == 1
+                ? first + " and " + second
+                : "one half (" + first + ") and the other (" + second + ")";
     }
 
     /** The members that came back recently, if all other members are connected to each other. */

@@ -1,0 +1,46 @@
+package io.quorumwatch.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
+import io.quorumwatch.replay.SignalCluster.Member;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Neither of two equal partitions is the one that is cut off, so the step names both. */
+@Tag("simulation")
+class EvenSplitTest {
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            2 | between m0 and m1.
+            4 | between one half (m0, m1) and the other (m2, m3).
+            6 | between one half (m0, m1, m2) and the other (m3, m4, m5).
+            """)
+    void theStepNamesBothHalves(int size, String sides) {
+        SignalCluster cluster = new SignalCluster("profile: etcd", size);
+        connectOnly(cluster, cluster.members);
+        cluster.run(30);
+
+        connectOnly(cluster, cluster.members.subList(0, size / 2));
+        connectOnly(cluster, cluster.members.subList(size / 2, size));
+        cluster.members.forEach(member -> member.set("leads", 0).set("hears-leader", 0));
+        cluster.run(60);
+
+        IncidentSummary summary = new IncidentSummary(
+                cluster.incident(), cluster.watch.clusterState().plan());
+        assertThat(new MessageComposer(summary).compose("").step()).contains(sides);
+    }
+
+    private static void connectOnly(SignalCluster cluster, List<Member> side) {
+        for (Member member : side) {
+            member.set("bonds", side.size() - 1);
+            cluster.members.stream()
+                    .filter(peer -> !peer.equals(member))
+                    .forEach(peer -> member.links.put(peer.name, side.contains(peer)));
+        }
+    }
+}
