@@ -204,7 +204,7 @@ final class RestartCheck {
         }
         List<ObservedMember> others = standIns.serving();
         if (others.stream().anyMatch(member -> !isStale(member, notBefore))) {
-            return standIns.scansUnlike(others)
+            return standIns.areBehindInScanning()
                     ? Optional.of(advice(
                             Reason.PROFILE_CONSTRAINT,
                             List.of(target.name()),

@@ -71,6 +71,10 @@ public record RestartFacts(
                         .filter(each -> each.firing() && advice.blocking().contains(each.condition()))
                         .allMatch(each ->
                                 each.recovering() || now.isBefore(each.since().plus(LASTING)));
+            case PROFILE_CONSTRAINT ->
+                cluster.state().members().stream()
+                        .filter(member -> advice.blocking().contains(member.name()))
+                        .anyMatch(member -> new StandIns(cluster.state(), member, now).areBehindInScanning());
             default -> false;
         };
     }

@@ -36,10 +36,12 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
                 .toList();
     }
 
-    /** Whether messages are scanned through the target, and through none of these members, as when their calls for logs fail. */
-    boolean scansUnlike(List<ObservedMember> members) {
+    /** Whether messages are scanned through the target, and through none of those that serve, as when their calls for logs fail. */
+    boolean areBehindInScanning() {
+        List<ObservedMember> members = serving();
         double behind = Math.max(MIN_UNREAD_SECONDS, state.plan().limit(Limit.MESSAGES_UNREAD_SECONDS) / 2);
-        return target.current(Signal.MESSAGES_UNREAD) <= behind
+        return !members.isEmpty()
+                && target.current(Signal.MESSAGES_UNREAD) <= behind
                 && members.stream().allMatch(member -> member.current(Signal.MESSAGES_UNREAD) > behind);
     }
 

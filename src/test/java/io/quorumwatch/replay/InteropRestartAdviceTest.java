@@ -3,13 +3,14 @@ package io.quorumwatch.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.RestartFacts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** In the recording, op-1 fails every call for logs from about second 17, and op-2 is the chain's other node. */
 @Tag("simulation")
 class InteropRestartAdviceTest {
 
+    /** In the recording, op-1 fails every call for logs from about second 17, and op-2 is the chain's other node. */
     @Test
     void theOnlyNodeThatReturnsLogsIsRefused() {
         Replayed replayed = Replayed.of("recordings/interop/logs-fail-modelled");
@@ -31,5 +32,31 @@ class InteropRestartAdviceTest {
 
         assertThat(advice.message()).contains("scanning is behind on a,");
         assertThat(advice.nextStep()).isNull();
+    }
+
+    /** The Kubernetes guard defers a removal only if its refusal is expected to end by itself. */
+    @Test
+    void aRollingRestartWaitsForTheScanOfTheRestartedNode() {
+        SignalCluster cluster = new SignalCluster("profile: interop, parameters: {chains: [901]}", 2);
+        for (SignalCluster.Member member : cluster.members) {
+            member.signals.clear();
+            member.set("chain-id", 901).set("chain", 901).set("head-age", 1).set("messages-unread", 0);
+        }
+        cluster.run(20);
+
+        cluster.member(1).set("messages-unread", 45);
+        cluster.run(10);
+        RestartFacts behind = facts(cluster, "m0");
+        assertThat(behind.reason()).isEqualTo("profile-constraint");
+        assertThat(behind.passing()).isTrue();
+
+        cluster.member(1).set("messages-unread", 0);
+        cluster.run(10);
+        assertThat(facts(cluster, "m0").safe()).isTrue();
+    }
+
+    private static RestartFacts facts(SignalCluster cluster, String member) {
+        var snapshot = cluster.watch.snapshot();
+        return RestartFacts.of(snapshot, RestartAdvice.of(snapshot, member, cluster.now), cluster.now);
     }
 }
