@@ -71,10 +71,8 @@ public record RestartFacts(
                         .filter(each -> each.firing() && advice.blocking().contains(each.condition()))
                         .allMatch(each ->
                                 each.recovering() || now.isBefore(each.since().plus(LASTING)));
-            case PROFILE_CONSTRAINT ->
-                cluster.state().members().stream()
-                        .filter(member -> advice.blocking().contains(member.name()))
-                        .anyMatch(member -> new StandIns(cluster.state(), member, now).areBehindInScanning());
+            // Several checks give this reason, and only the one for a scan that is behind ends by itself.
+            case PROFILE_CONSTRAINT -> advice.explanation().contains(RestartText.UNTIL_SCAN_CATCHES_UP);
             default -> false;
         };
     }

@@ -23,6 +23,8 @@ import java.util.stream.Collectors;
 /** Explains a reason in terms of what was observed. Names are inserted after the placeholders, so they are never expanded. */
 final class RestartText {
 
+    static final String UNTIL_SCAN_CATCHES_UP = "This ends when another node of its chain has caught up.";
+
     private final ClusterState state;
     private final ObservedMember target;
     private final RestartQuorum quorum;
@@ -157,7 +159,7 @@ final class RestartText {
 
     String onlyScanned(List<String> behind) {
         return "Message scanning is behind on " + Prose.list(behind) + ", so messages could go unverified without "
-                + target.name() + ". This ends when another node of its chain has caught up.";
+                + target.name() + ". " + UNTIL_SCAN_CATCHES_UP;
     }
 
     String sharedId() {

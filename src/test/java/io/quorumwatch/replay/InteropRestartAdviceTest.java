@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartFacts;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +38,36 @@ class InteropRestartAdviceTest {
     /** The Kubernetes guard defers a removal only if its refusal is expected to end by itself. */
     @Test
     void aRollingRestartWaitsForTheScanOfTheRestartedNode() {
+        SignalCluster cluster = withSecondScanBehind();
+        RestartFacts behind = facts(cluster, "m0");
+        assertThat(behind.reason()).isEqualTo("profile-constraint");
+        assertThat(behind.passing()).isTrue();
+
+        cluster.member(1).set("messages-unread", 0);
+        cluster.run(10);
+        assertThat(facts(cluster, "m0").safe()).isTrue();
+    }
+
+    @Test
+    void aProfilesOwnRefusalDoesNotEndWithTheScan() {
+        SignalCluster cluster = withSecondScanBehind();
+        RestartAdvice own = new RestartAdvice(
+                false,
+                RestartAdvice.Reason.PROFILE_CONSTRAINT,
+                0,
+                0,
+                0,
+                1,
+                false,
+                List.of("m0"),
+                "m0 is pinned by its operator.",
+                List.of());
+
+        assertThat(RestartFacts.of(cluster.watch.snapshot(), own, cluster.now).passing())
+                .isFalse();
+    }
+
+    private static SignalCluster withSecondScanBehind() {
         SignalCluster cluster = new SignalCluster("profile: interop, parameters: {chains: [901]}", 2);
         for (SignalCluster.Member member : cluster.members) {
             member.signals.clear();
@@ -46,13 +77,7 @@ class InteropRestartAdviceTest {
 
         cluster.member(1).set("messages-unread", 45);
         cluster.run(10);
-        RestartFacts behind = facts(cluster, "m0");
-        assertThat(behind.reason()).isEqualTo("profile-constraint");
-        assertThat(behind.passing()).isTrue();
-
-        cluster.member(1).set("messages-unread", 0);
-        cluster.run(10);
-        assertThat(facts(cluster, "m0").safe()).isTrue();
+        return cluster;
     }
 
     private static RestartFacts facts(SignalCluster cluster, String member) {
