@@ -86,6 +86,7 @@ final class RestartCheck {
                 ? checkApproval(advice.reason())
                         .or(this::checkCutOffReader)
                         .or(this::checkLoopback)
+                        .or(this::checkScans)
                         .orElse(advice)
                 : advice;
     }
@@ -143,6 +144,16 @@ final class RestartCheck {
         return new LoopbackAddress(state, target, quorum.voters(), now)
                 .refusal()
                 .map(message -> advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), message));
+    }
+
+    /** This refusal ends by itself, so it comes last and hides none that lasts. */
+    private Optional<RestartAdvice> checkScans() {
+        StandIns standIns = new StandIns(state, target, now);
+        if (!standIns.areBehindInScanning() || state.serving(target.name(), now).fails()) {
+            return Optional.empty();
+        }
+        String explanation = text.onlyScanned(names(standIns.serving(), member -> true));
+        return Optional.of(advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), explanation));
     }
 
     /** Whether there is evidence for that: a fault of its own, a step that restarts it, or a repair of the profile. */
@@ -204,12 +215,7 @@ final class RestartCheck {
         }
         List<ObservedMember> others = standIns.serving();
         if (others.stream().anyMatch(member -> !isStale(member, notBefore))) {
-            return standIns.areBehindInScanning()
-                    ? Optional.of(advice(
-                            Reason.PROFILE_CONSTRAINT,
-                            List.of(target.name()),
-                            text.onlyScanned(names(others, member -> true))))
-                    : Optional.empty();
+            return Optional.empty();
         }
         return refuse(Reason.NOT_LOOKED_YET, names(state.members(), member -> member.latest() == null))
                 .or(() -> refuse(Reason.STALE, names(others, member -> true)))

@@ -2,9 +2,14 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartFacts;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +43,15 @@ class InteropRestartAdviceTest {
     /** The Kubernetes guard defers a removal only if its refusal is expected to end by itself. */
     @Test
     void aRollingRestartWaitsForTheScanOfTheRestartedNode() {
-        SignalCluster cluster = withSecondScanBehind();
+        SignalCluster cluster = new SignalCluster("profile: interop, parameters: {chains: [901]}", 2);
+        for (SignalCluster.Member member : cluster.members) {
+            member.signals.clear();
+            member.set("chain-id", 901).set("chain", 901).set("head-age", 1).set("messages-unread", 0);
+        }
+        cluster.run(20);
+
+        cluster.member(1).set("messages-unread", 45);
+        cluster.run(10);
         RestartFacts behind = facts(cluster, "m0");
         assertThat(behind.reason()).isEqualTo("profile-constraint");
         assertThat(behind.passing()).isTrue();
@@ -49,34 +62,56 @@ class InteropRestartAdviceTest {
     }
 
     @Test
-    void aProfilesOwnRefusalDoesNotEndWithTheScan() {
-        SignalCluster cluster = withSecondScanBehind();
-        RestartAdvice own = new RestartAdvice(
-                false,
-                RestartAdvice.Reason.PROFILE_CONSTRAINT,
-                0,
-                0,
-                0,
-                1,
-                false,
-                List.of("m0"),
-                "m0 is pinned by its operator.",
-                List.of());
+    void aProfilesOwnRefusalDoesNotEndWithTheScan() throws InvalidConfigException {
+        SignalCluster cluster = customWithScansBehind();
+        cluster.member(2).set("pinned", 1);
+        cluster.run(10);
 
-        assertThat(RestartFacts.of(cluster.watch.snapshot(), own, cluster.now).passing())
-                .isFalse();
+        RestartFacts facts = facts(cluster, "m2");
+        assertThat(facts.explanation()).contains("m2 is pinned");
+        assertThat(facts.passing()).isFalse();
     }
 
-    private static SignalCluster withSecondScanBehind() {
-        SignalCluster cluster = new SignalCluster("profile: interop, parameters: {chains: [901]}", 2);
-        for (SignalCluster.Member member : cluster.members) {
-            member.signals.clear();
-            member.set("chain-id", 901).set("chain", 901).set("head-age", 1).set("messages-unread", 0);
-        }
-        cluster.run(20);
+    @Test
+    void aScanThatIsBehindHidesNoLastingRefusal() throws InvalidConfigException {
+        SignalCluster cluster = customWithScansBehind();
+        assertThat(facts(cluster, "m2").explanation()).contains("scanning is behind on m0 and m1");
 
-        cluster.member(1).set("messages-unread", 45);
-        cluster.run(10);
+        cluster.member(1).set("broken", 1);
+        cluster.run(90);
+
+        RestartFacts facts = facts(cluster, "m2");
+        assertThat(facts.reason()).isEqualTo("condition-true");
+        assertThat(facts.passing()).isFalse();
+    }
+
+    /** Three voters, of which only m2 has a current scan. */
+    private static SignalCluster customWithScansBehind() throws InvalidConfigException {
+        String profile = """
+                extends: base
+                service: {needs: any-member}
+                roles: {all: [node], default: node, in-group: [node], voters: [node]}
+                signals:
+                  pinned: [{metrics: [pinned]}]
+                  broken: [{metrics: [broken]}]
+                group-signals:
+                  in-group: [{metrics: [joined]}]
+                  leads: [{metrics: [leads]}]
+                  hears-leader: [{metrics: [joined]}]
+                  unready: [{metrics: [unready]}]
+                  messages-unread: [{metrics: [unread]}]
+                rules:
+                  disk-broken: {value: broken, above: 0, summary: "{member} has a broken disk"}
+                restart-advice:
+                  refuse: [{signal: pinned, message: "{member} is pinned."}]
+                """;
+        Profiles profiles = Profiles.load().with(List.of(new UserProfile.File(Path.of("own.yaml"), profile)));
+        SignalCluster cluster = new SignalCluster(profiles, "profile: own", 3, Map.of());
+        for (SignalCluster.Member member : cluster.members) {
+            member.set("unready", 0).set("pinned", 0).set("broken", 0).set("messages-unread", 45);
+        }
+        cluster.member(2).set("messages-unread", 0);
+        cluster.run(20);
         return cluster;
     }
 

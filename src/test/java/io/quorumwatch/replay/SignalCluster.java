@@ -5,6 +5,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.time.Instant;
@@ -87,6 +88,10 @@ final class SignalCluster {
 
     /** With the roles of those members that do not have the default one, by name. */
     SignalCluster(String settings, int watched, Map<String, String> roles) {
+        this(VirtualWatch.PROFILES, settings, watched, roles);
+    }
+
+    SignalCluster(Profiles profiles, String settings, int watched, Map<String, String> roles) {
         members = IntStream.range(0, watched).mapToObj(Member::new).toList();
         String addresses = members.stream()
                 .map(member -> "{name: %s, metrics: 'http://%s:1'%s}"
@@ -95,10 +100,8 @@ final class SignalCluster {
                                 member.name,
                                 roles.containsKey(member.name) ? ", role: " + roles.get(member.name) : ""))
                 .collect(Collectors.joining(", "));
-        watch = new VirtualWatch(
-                "clusters: [{name: c, %s, members: [%s]}]".formatted(settings, addresses),
-                now,
-                any -> FamilyFilter.NONE);
+        String yaml = "clusters: [{name: c, %s, members: [%s]}]".formatted(settings, addresses);
+        watch = new VirtualWatch(profiles, VirtualWatch.config(profiles, yaml), now, any -> FamilyFilter.NONE);
     }
 
     Member member(int index) {

@@ -40,11 +40,12 @@ import org.jspecify.annotations.Nullable;
 /** The judges and the incident desk of one cluster in virtual time: looks and lines go in, and what is said is kept. */
 class VirtualWatch {
 
-    private static final Profiles PROFILES = Profiles.load();
+    static final Profiles PROFILES = Profiles.load();
 
     private final List<Incident> incidents = new ArrayList<>();
     private final Set<Topic> fired = new LinkedHashSet<>();
     private final Map<Topic, Verdict> verdicts = new HashMap<>();
+    private final Profiles profiles;
     private final ClusterConfig config;
     private final FamilyFilter filter;
     private ReplayedCluster cluster;
@@ -62,15 +63,24 @@ class VirtualWatch {
     }
 
     VirtualWatch(ClusterConfig config, Instant start, Function<Profile, FamilyFilter> filter) {
+        this(PROFILES, config, start, filter);
+    }
+
+    VirtualWatch(Profiles profiles, ClusterConfig config, Instant start, Function<Profile, FamilyFilter> filter) {
+        this.profiles = profiles;
         this.config = config;
-        this.filter = filter.apply(PROFILES.profile(config));
+        this.filter = filter.apply(profiles.profile(config));
         this.now = start;
         this.cluster = begun();
         this.agent = newAgent();
     }
 
     static ClusterConfig config(String yaml) {
-        ProfileVocabulary words = new ProfileVocabulary(PROFILES, Condition.keys(), Limit.ranges());
+        return config(PROFILES, yaml);
+    }
+
+    static ClusterConfig config(Profiles profiles, String yaml) {
+        ProfileVocabulary words = new ProfileVocabulary(profiles, Condition.keys(), Limit.ranges());
         try {
             return ConfigLoader.parse(yaml, Path.of("test.yaml"), words)
                     .clusters()
@@ -81,11 +91,11 @@ class VirtualWatch {
     }
 
     private ReplayedCluster begun() {
-        Profile profile = PROFILES.profile(config);
+        Profile profile = profiles.profile(config);
         return new ReplayedCluster(
                 config,
-                PROFILES.readerFor(config),
-                PROFILES.logReaderFor(config),
+                profiles.readerFor(config),
+                profiles.logReaderFor(config),
                 cluster -> WatchPlan.of(cluster, profile.voters(), profile.thresholds()),
                 filter);
     }
@@ -116,7 +126,7 @@ class VirtualWatch {
 
     /** Like {@link #follow}, for a log that already has these lines since the member's last start. */
     void follow(String member, List<String> earlier) {
-        PROFILES.logReaderFor(config).readEarlier(member, earlier, now).forEach(agent::accept);
+        profiles.logReaderFor(config).readEarlier(member, earlier, now).forEach(agent::accept);
         follow(member);
     }
 
