@@ -1,11 +1,13 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -42,7 +44,19 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
         double behind = Math.max(MIN_UNREAD_SECONDS, state.plan().limit(Limit.MESSAGES_UNREAD_SECONDS) / 2);
         return !members.isEmpty()
                 && target.current(Signal.MESSAGES_UNREAD) <= behind
-                && members.stream().allMatch(member -> member.current(Signal.MESSAGES_UNREAD) > behind);
+                && members.stream()
+                        .allMatch(member ->
+                                member.current(Signal.MESSAGES_UNREAD) > Math.min(behind, secondsSinceReturn(member)));
+    }
+
+    /** A scan that is further behind than this has read no new block since the member returned, and may never do so. */
+    private static double secondsSinceReturn(ObservedMember member) {
+        MemberReading latest = member.lastSuccess();
+        return latest == null || member.connectivity().interruptions().isEmpty()
+                ? Double.POSITIVE_INFINITY
+                : Duration.between(member.lifecycle().reachableSince(), latest.answeredAt())
+                                .toMillis()
+                        / 1e3;
     }
 
     private boolean sharesShard(ObservedMember member) {

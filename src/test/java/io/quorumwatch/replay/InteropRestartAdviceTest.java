@@ -43,13 +43,7 @@ class InteropRestartAdviceTest {
     /** The Kubernetes guard defers a removal only if its refusal is expected to end by itself. */
     @Test
     void aRollingRestartWaitsForTheScanOfTheRestartedNode() {
-        SignalCluster cluster = new SignalCluster("profile: interop, parameters: {chains: [901]}", 2);
-        for (SignalCluster.Member member : cluster.members) {
-            member.signals.clear();
-            member.set("chain-id", 901).set("chain", 901).set("head-age", 1).set("messages-unread", 0);
-        }
-        cluster.run(20);
-
+        SignalCluster cluster = twoNodesOfOneChain();
         cluster.member(1).set("messages-unread", 45);
         cluster.run(10);
         RestartFacts behind = facts(cluster, "m0");
@@ -58,6 +52,33 @@ class InteropRestartAdviceTest {
 
         cluster.member(1).set("messages-unread", 0);
         cluster.run(10);
+        assertThat(facts(cluster, "m0").safe()).isTrue();
+    }
+
+    /** After a short restart, a node whose calls for logs hang is not yet behind by the usual limit. */
+    @Test
+    void aRestartedNodeStandsInOnlyOnceItsScanHasPassedTheRestart() {
+        SignalCluster cluster = twoNodesOfOneChain();
+        cluster.member(1).stop();
+        cluster.run(8);
+        cluster.member(1).start();
+        for (int unread = 10; unread <= 40; unread += 2) {
+            cluster.member(1).set("messages-unread", unread);
+            cluster.run(2);
+            assertThat(facts(cluster, "m0").safe()).as("%d s behind", unread).isFalse();
+            assertThat(facts(cluster, "m0").passing()).isTrue();
+            assertThat(facts(cluster, "m1").safe()).isTrue();
+        }
+    }
+
+    @Test
+    void aRestartedNodeStandsInSoonIfItsScanTrailsAsUsual() {
+        SignalCluster cluster = twoNodesOfOneChain();
+        cluster.member(1).stop();
+        cluster.run(8);
+        cluster.member(1).set("messages-unread", 4).start();
+        cluster.run(8);
+
         assertThat(facts(cluster, "m0").safe()).isTrue();
     }
 
@@ -83,6 +104,16 @@ class InteropRestartAdviceTest {
         RestartFacts facts = facts(cluster, "m2");
         assertThat(facts.reason()).isEqualTo("condition-true");
         assertThat(facts.passing()).isFalse();
+    }
+
+    private static SignalCluster twoNodesOfOneChain() {
+        SignalCluster cluster = new SignalCluster("profile: interop, parameters: {chains: [901]}", 2);
+        for (SignalCluster.Member member : cluster.members) {
+            member.signals.clear();
+            member.set("chain-id", 901).set("chain", 901).set("head-age", 1).set("messages-unread", 0);
+        }
+        cluster.run(20);
+        return cluster;
     }
 
     /** Three voters, of which only m2 has a current scan. */
