@@ -2,11 +2,13 @@ package io.quorumwatch.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.replay.SignalCluster.Member;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -30,9 +32,41 @@ class EvenSplitTest {
         cluster.members.forEach(member -> member.set("leads", 0).set("hears-leader", 0));
         cluster.run(60);
 
+        assertThat(step(cluster)).contains(sides);
+    }
+
+    /** Four voters tolerate the loop, so its repair would not end the outage. */
+    @Test
+    void aCrashLoopDoesNotHideTheSplit() {
+        SignalCluster cluster = new SignalCluster("profile: etcd", 4);
+        connectOnly(cluster, cluster.members);
+        cluster.run(30);
+        Member looping = cluster.member(3);
+        for (int crash = 0; crash < 3; crash++) {
+            looping.stop();
+            cluster.run(3);
+            looping.start();
+            cluster.run(6);
+        }
+        assertThat(step(cluster)).contains("m3").doesNotContain("network");
+
+        connectOnly(cluster, cluster.members.subList(0, 2));
+        connectOnly(cluster, cluster.members.subList(2, 4));
+        cluster.members.forEach(member -> member.set("leads", 0).set("hears-leader", 0));
+        looping.stop();
+        cluster.run(3);
+        looping.failure = ScrapeFailure.TIMEOUT;
+        cluster.run(15);
+        assertThat(step(cluster)).contains("Check the network", "m3");
+
+        cluster.run(90);
+        assertThat(step(cluster)).contains("Check the network");
+    }
+
+    private static String step(SignalCluster cluster) {
         IncidentSummary summary = new IncidentSummary(
                 cluster.incident(), cluster.watch.clusterState().plan());
-        assertThat(new MessageComposer(summary).compose("").step()).contains(sides);
+        return new MessageComposer(summary).compose("").step();
     }
 
     private static void connectOnly(SignalCluster cluster, List<Member> side) {

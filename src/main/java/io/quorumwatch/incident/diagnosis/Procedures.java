@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.LinkSource;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.runbook.AgentCommands;
 import io.quorumwatch.catalogue.runbook.Remedy;
@@ -88,7 +89,7 @@ public final class Procedures {
                 ordered(group, member -> approvals.prerequisite(List.of(member)).isPresent());
         Candidate first = ordered.get(0);
         Instruction own = approved(shown(ordered, noted), first.step(), approvals);
-        Instruction logs = logsBefore(own, leaderless);
+        Instruction logs = Instruction.join(List.of(logsBefore(own, leaderless), networkBefore(own, leaderless)));
         Instruction whole = inOrder(first, logs, withStartPause(whole(ordered, noted), approvals));
         Instruction shown = inOrder(first, logs, withStartPause(own, approvals));
         List<Action> rest = whole.actions().stream()
@@ -149,6 +150,29 @@ public final class Procedures {
                 : renderer.render(Step.of(LEADERLESS)
                         .with("running", leaderless)
                         .with("running_described", Prose.list(leaderless)));
+    }
+
+    /** No repair of another member connects them. */
+    private Instruction networkBefore(Instruction step, List<String> leaderless) {
+        List<String> ends = disconnected(leaderless);
+        boolean checksIt =
+                step.actions().stream().anyMatch(action -> action.aspects().contains(Action.Aspect.NETWORK));
+        return ends.isEmpty() || checksIt || step.fences()
+                ? Instruction.NONE
+                : renderer.render(Step.of("unknown.links").with("ends", ends).with("between", Prose.list(ends)));
+    }
+
+    /** Returns those of the members that are reported to lack a link to another of them, sorted. */
+    public List<String> disconnected(List<String> members) {
+        if (LinkSource.of(file.plan().catalogue()) != LinkSource.REPORTED) {
+            return List.of();
+        }
+        return file.state().picture(now).links().missing().stream()
+                .filter(link -> members.containsAll(link.ends()))
+                .flatMap(link -> link.ends().stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** What remains to be done about a fault that has ended; empty if nothing does. */

@@ -69,7 +69,8 @@ public final class Matches {
      */
     public List<Situation> withSteps(RestartApprovals approvals, List<String> titled) {
         Situation leading = Situation.leading(situations, scene.published());
-        boolean explained = situations.stream().anyMatch(each -> each.proven() && each.explainsOutage());
+        boolean explained = situations.stream()
+                .anyMatch(each -> each.proven() && each.explainsOutage() && !isLoopBesideSplit(each));
         List<String> leaderless = explained ? List.of() : scene.leaderlessMajority();
         return IntStream.range(0, matches.size())
                 .mapToObj(index -> {
@@ -83,6 +84,17 @@ public final class Matches {
                     return situations.get(index).withStep(procedure.text(), procedure.first(), procedure.disruptive());
                 })
                 .toList();
+    }
+
+    /** Whether the voters that do not loop have lost links among themselves. The loop is then not the only fault. */
+    private boolean isLoopBesideSplit(Situation situation) {
+        if (!situation.cause().equals(Condition.CRASH_LOOP.key())) {
+            return false;
+        }
+        List<String> others = scene.leaderlessMajority().stream()
+                .filter(voter -> !situation.subjects().contains(voter))
+                .toList();
+        return !procedures.disconnected(others).isEmpty();
     }
 
     private void add(Row row, List<Candidate> group) {
