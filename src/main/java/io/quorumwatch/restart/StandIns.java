@@ -45,18 +45,18 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
         return !members.isEmpty()
                 && target.current(Signal.MESSAGES_UNREAD) <= behind
                 && members.stream()
-                        .allMatch(member ->
-                                member.current(Signal.MESSAGES_UNREAD) > Math.min(behind, secondsSinceReturn(member)));
+                        .allMatch(member -> member.current(Signal.MESSAGES_UNREAD) > behind
+                                || (trailsItsReturn(member) && !trailsItsReturn(target)));
     }
 
-    /** A scan that is further behind than this has read no new block since the member returned, and may never do so. */
-    private static double secondsSinceReturn(ObservedMember member) {
+    /** Whether its scan has read no new block since the member returned. It may never do so. */
+    private static boolean trailsItsReturn(ObservedMember member) {
         MemberReading latest = member.lastSuccess();
-        return latest == null || member.connectivity().interruptions().isEmpty()
-                ? Double.POSITIVE_INFINITY
-                : Duration.between(member.lifecycle().reachableSince(), latest.answeredAt())
-                                .toMillis()
-                        / 1e3;
+        if (latest == null || member.connectivity().interruptions().isEmpty()) {
+            return false;
+        }
+        Duration sinceReturn = Duration.between(member.lifecycle().reachableSince(), latest.answeredAt());
+        return member.current(Signal.MESSAGES_UNREAD) > sinceReturn.toMillis() / 1e3;
     }
 
     private boolean sharesShard(ObservedMember member) {

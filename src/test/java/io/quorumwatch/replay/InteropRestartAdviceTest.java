@@ -83,6 +83,22 @@ class InteropRestartAdviceTest {
     }
 
     @Test
+    void nodesThatReturnTogetherDoNotRefuseEachOther() {
+        SignalCluster cluster = twoNodesOfOneChain();
+        cluster.members.forEach(SignalCluster.Member::stop);
+        cluster.run(6);
+        cluster.members.forEach(member -> member.set("messages-unread", 12).start());
+        cluster.run(4);
+
+        assertThat(facts(cluster, "m0").safe()).isTrue();
+        assertThat(facts(cluster, "m1").safe()).isTrue();
+
+        cluster.member(1).set("messages-unread", 45);
+        cluster.run(2);
+        assertThat(facts(cluster, "m0").safe()).isFalse();
+    }
+
+    @Test
     void aProfilesOwnRefusalDoesNotEndWithTheScan() throws InvalidConfigException {
         SignalCluster cluster = customWithScansBehind();
         cluster.member(2).set("pinned", 1);
