@@ -57,7 +57,8 @@ class EvenSplitTest {
         cluster.run(3);
         looping.failure = ScrapeFailure.TIMEOUT;
         cluster.run(15);
-        assertThat(step(cluster)).contains("Check the network", "m3");
+        // The agent cannot know whether m3 would connect the others, so its step stays first.
+        assertThat(step(cluster)).startsWith("Read the end of the log of m3").contains("Check the network");
 
         cluster.run(90);
         assertThat(step(cluster)).contains("Check the network");

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.LinkSource;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.runbook.AgentCommands;
@@ -89,9 +90,10 @@ public final class Procedures {
                 ordered(group, member -> approvals.prerequisite(List.of(member)).isPresent());
         Candidate first = ordered.get(0);
         Instruction own = approved(shown(ordered, noted), first.step(), approvals);
-        Instruction logs = Instruction.join(List.of(logsBefore(own, leaderless), networkBefore(own, leaderless)));
-        Instruction whole = inOrder(first, logs, withStartPause(whole(ordered, noted), approvals));
-        Instruction shown = inOrder(first, logs, withStartPause(own, approvals));
+        Instruction logs = logsBefore(own, leaderless);
+        Instruction network = networkAfter(own, leaderless);
+        Instruction whole = inOrder(first, logs, withStartPause(whole(ordered, noted), approvals), network);
+        Instruction shown = inOrder(first, logs, withStartPause(own, approvals), network);
         List<Action> rest = whole.actions().stream()
                 .filter(action -> !shown.actions().contains(action))
                 .map(action -> action.restarts()
@@ -120,9 +122,11 @@ public final class Procedures {
                 whole.restarts());
     }
 
-    /** The majority's logs come first, unless all that is known is that a member does not respond. */
-    private static Instruction inOrder(Candidate first, Instruction logs, Instruction own) {
-        return Instruction.join(ObservedSteps.checksAbsentMember(first) ? List.of(own, logs) : List.of(logs, own));
+    /** The majority's logs come first, unless a member loops, or all that is known is that it does not respond. */
+    private static Instruction inOrder(Candidate first, Instruction logs, Instruction own, Instruction network) {
+        boolean ownFirst =
+                ObservedSteps.checksAbsentMember(first) || (first.isProven() && first.is(Condition.CRASH_LOOP.key()));
+        return Instruction.join(ownFirst ? List.of(own, logs, network) : List.of(logs, own, network));
     }
 
     /** Adds the pause of writes that a start needs, unless the step already has one. */
@@ -152,8 +156,8 @@ public final class Procedures {
                         .with("running_described", Prose.list(leaderless)));
     }
 
-    /** No repair of another member connects them. */
-    private Instruction networkBefore(Instruction step, List<String> leaderless) {
+    /** The repair of another member may not connect them. */
+    private Instruction networkAfter(Instruction step, List<String> leaderless) {
         List<String> ends = disconnected(leaderless);
         boolean checksIt =
                 step.actions().stream().anyMatch(action -> action.aspects().contains(Action.Aspect.NETWORK));
