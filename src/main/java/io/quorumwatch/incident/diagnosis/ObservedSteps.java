@@ -90,6 +90,10 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
         return finding.step().remedy().equals(SILENT);
     }
 
+    static Step networkCheck(List<String> ends) {
+        return Step.of("unknown.links").with("ends", ends).with("between", Prose.list(ends));
+    }
+
     private boolean keepsItsStep(Candidate finding) {
         return finding.isProven()
                 || file.runbook().isCustom(finding.step().remedy())
@@ -161,9 +165,7 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
                 .anyMatch(condition -> finding.step().remedy().equals(condition.key() + Runbook.FIRST));
         List<String> ends =
                 file.state().picture(now).links().lacking().stream().sorted().toList();
-        return general && ends.size() > 1
-                ? withStep(finding, Step.of("unknown.links").with("ends", ends).with("between", Prose.list(ends)))
-                : finding;
+        return general && ends.size() > 1 ? withStep(finding, networkCheck(ends)) : finding;
     }
 
     /**

@@ -163,7 +163,7 @@ public final class Procedures {
                 step.actions().stream().anyMatch(action -> action.aspects().contains(Action.Aspect.NETWORK));
         return ends.isEmpty() || checksIt || step.fences()
                 ? Instruction.NONE
-                : renderer.render(Step.of("unknown.links").with("ends", ends).with("between", Prose.list(ends)));
+                : renderer.render(ObservedSteps.networkCheck(ends));
     }
 
     /** Returns those of the members that are reported to lack a link to another of them, sorted. */
