@@ -27,9 +27,7 @@ class EvenSplitTest {
         connectOnly(cluster, cluster.members);
         cluster.run(30);
 
-        connectOnly(cluster, cluster.members.subList(0, size / 2));
-        connectOnly(cluster, cluster.members.subList(size / 2, size));
-        cluster.members.forEach(member -> member.set("leads", 0).set("hears-leader", 0));
+        splitInHalves(cluster);
         cluster.run(60);
 
         assertThat(step(cluster)).contains(sides);
@@ -50,9 +48,7 @@ class EvenSplitTest {
         }
         assertThat(step(cluster)).contains("m3").doesNotContain("network");
 
-        connectOnly(cluster, cluster.members.subList(0, 2));
-        connectOnly(cluster, cluster.members.subList(2, 4));
-        cluster.members.forEach(member -> member.set("leads", 0).set("hears-leader", 0));
+        splitInHalves(cluster);
         looping.stop();
         cluster.run(3);
         looping.failure = ScrapeFailure.TIMEOUT;
@@ -68,6 +64,13 @@ class EvenSplitTest {
         IncidentSummary summary = new IncidentSummary(
                 cluster.incident(), cluster.watch.clusterState().plan());
         return new MessageComposer(summary).compose("").step();
+    }
+
+    private static void splitInHalves(SignalCluster cluster) {
+        int size = cluster.members.size();
+        connectOnly(cluster, cluster.members.subList(0, size / 2));
+        connectOnly(cluster, cluster.members.subList(size / 2, size));
+        cluster.members.forEach(member -> member.set("leads", 0).set("hears-leader", 0));
     }
 
     private static void connectOnly(SignalCluster cluster, List<Member> side) {

@@ -58,10 +58,7 @@ class InteropRestartAdviceTest {
     /** After a short restart, a node whose calls for logs hang is not yet behind by the usual limit. */
     @Test
     void aRestartedNodeStandsInOnlyOnceItsScanHasPassedTheRestart() {
-        SignalCluster cluster = twoNodesOfOneChain();
-        cluster.member(1).stop();
-        cluster.run(8);
-        cluster.member(1).start();
+        SignalCluster cluster = withSecondNodeRestarted();
         for (int unread = 10; unread <= 40; unread += 2) {
             cluster.member(1).set("messages-unread", unread);
             cluster.run(2);
@@ -73,10 +70,8 @@ class InteropRestartAdviceTest {
 
     @Test
     void aRestartedNodeStandsInSoonIfItsScanTrailsAsUsual() {
-        SignalCluster cluster = twoNodesOfOneChain();
-        cluster.member(1).stop();
-        cluster.run(8);
-        cluster.member(1).set("messages-unread", 4).start();
+        SignalCluster cluster = withSecondNodeRestarted();
+        cluster.member(1).set("messages-unread", 4);
         cluster.run(8);
 
         assertThat(facts(cluster, "m0").safe()).isTrue();
@@ -122,6 +117,14 @@ class InteropRestartAdviceTest {
         assertThat(facts.passing()).isFalse();
     }
 
+    private static SignalCluster withSecondNodeRestarted() {
+        SignalCluster cluster = twoNodesOfOneChain();
+        cluster.member(1).stop();
+        cluster.run(8);
+        cluster.member(1).start();
+        return cluster;
+    }
+
     private static SignalCluster twoNodesOfOneChain() {
         SignalCluster cluster = new SignalCluster("profile: interop, parameters: {chains: [901]}", 2);
         for (SignalCluster.Member member : cluster.members) {
@@ -152,7 +155,7 @@ class InteropRestartAdviceTest {
                 restart-advice:
                   refuse: [{signal: pinned, message: "{member} is pinned."}]
                 """;
-        Profiles profiles = Profiles.load().with(List.of(new UserProfile.File(Path.of("own.yaml"), profile)));
+        Profiles profiles = VirtualWatch.PROFILES.with(List.of(new UserProfile.File(Path.of("own.yaml"), profile)));
         SignalCluster cluster = new SignalCluster(profiles, "profile: own", 3, Map.of());
         for (SignalCluster.Member member : cluster.members) {
             member.set("unready", 0).set("pinned", 0).set("broken", 0).set("messages-unread", 45);
