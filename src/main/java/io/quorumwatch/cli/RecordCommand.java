@@ -55,6 +55,8 @@ final class RecordCommand implements Callable<Integer> {
     private static final Duration START = Duration.ofSeconds(20);
     private static final Duration STOP = Duration.ofSeconds(5);
     private static final Duration PROGRESS = Duration.ofSeconds(1);
+    private static final Duration FIRST_SCRAPE_TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration FIRST_SCRAPE_POLL = Duration.ofMillis(50);
 
     private final Console console;
     private final SystemClock clock = new SystemClock();
@@ -152,6 +154,7 @@ final class RecordCommand implements Callable<Integer> {
                     START,
                     failure -> CommandFailure.failed("failed to start recording: " + failure));
             awaitEnd(recording, report, signal, time);
+            awaitFirstScrapes(clusters, recording, signal);
             Void ended = AgentRun.await(
                     run.vertx().undeploy(id),
                     STOP,
@@ -164,6 +167,7 @@ final class RecordCommand implements Callable<Integer> {
         if (failure != null) {
             throw unwritable(failure, "; the data written so far can be replayed");
         }
+        unscraped(clusters, recording).forEach(name -> remark(name + ": the recording ended before its first scrape"));
         return ExitCode.OK;
     }
 
@@ -174,6 +178,26 @@ final class RecordCommand implements Callable<Integer> {
             report.progress(recording.tally());
             left = time.minus(report.passed());
         }
+    }
+
+    /** The first scrapes are spread over a second and can be slow, so a short recording would miss whole clusters. */
+    private void awaitFirstScrapes(List<ClusterConfig> clusters, RecordingQueue recording, StopSignal signal)
+            throws InterruptedException {
+        long start = clock.nanos();
+        while (!unscraped(clusters, recording).isEmpty() && recording.failure() == null) {
+            if (clock.nanos() - start > FIRST_SCRAPE_TIMEOUT.toNanos() || signal.comesWithin(FIRST_SCRAPE_POLL)) {
+                return;
+            }
+        }
+    }
+
+    /** Returns the clusters whose first scrape has not ended. A cluster that has only logs is never scraped. */
+    private static List<String> unscraped(List<ClusterConfig> clusters, RecordingQueue recording) {
+        return clusters.stream()
+                .filter(cluster -> cluster.members().stream().anyMatch(member -> member.metrics() != null))
+                .map(ClusterConfig::name)
+                .filter(name -> !recording.wasScraped(name))
+                .toList();
     }
 
     private static Duration shorter(Duration one, Duration other) {

@@ -133,6 +133,48 @@ class RecordCommandVertxTest {
     }
 
     @Test
+    void aShortRecordingWaitsForTheFirstScrapeOfEachCluster(Vertx vertx) throws Exception {
+        String responding = cluster("responding", FakeMember.start(vertx, LEADER));
+        String silent = cluster("silent", FakeMember.start(vertx, FakeAnswer.silence()));
+
+        Ended ended = record(responding + silent, "--for", "1ms");
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.err()).isEmpty();
+        Ended replayed =
+                cli.run("replay", "--format", "json", directory.resolve("r").toString());
+        assertThat(replayed.outLines())
+                .map(line -> new JsonObject(line).getString("watched"))
+                .contains("responding", "silent");
+    }
+
+    @Test
+    void aClusterWhoseFirstScrapeDoesNotEndIsNamed(Vertx vertx) throws Exception {
+        FakeMember silent = FakeMember.start(vertx, FakeAnswer.silence());
+
+        Ended ended = record("""
+                - {name: kv, profile: etcd, poll-every: 1m, scrape-timeout: 1m, members: [{name: m0, metrics: "%s"}]}
+                """.formatted(silent.metrics()), "--for", "1ms");
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.errLines())
+                .singleElement()
+                .asString()
+                .endsWith("kv: the recording ended before its first scrape");
+    }
+
+    @Test
+    void aClusterWithOnlyLogsNeedsNoScrape() throws Exception {
+        Files.writeString(directory.resolve("m0.log"), "");
+
+        Ended ended =
+                record("- {name: kv, profile: zipnet, members: [{name: m0, logs: {file: m0.log}}]}\n", "--for", "1ms");
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.err()).isEmpty();
+    }
+
+    @Test
     void aClusterThatIsNamedIsRecordedAlone(Vertx vertx) throws Exception {
         FakeMember one = FakeMember.start(vertx, LEADER);
         FakeMember other = FakeMember.start(vertx, LEADER);
