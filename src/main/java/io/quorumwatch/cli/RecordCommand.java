@@ -56,7 +56,7 @@ final class RecordCommand implements Callable<Integer> {
     private static final Duration STOP = Duration.ofSeconds(5);
     private static final Duration PROGRESS = Duration.ofSeconds(1);
     private static final Duration FIRST_SCRAPE_TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration FIRST_SCRAPE_POLL = Duration.ofMillis(50);
+    private static final Duration FIRST_SCRAPE_POLL = Duration.ofMillis(100);
 
     private final Console console;
     private final SystemClock clock = new SystemClock();
@@ -71,7 +71,10 @@ final class RecordCommand implements Callable<Integer> {
             description = "Output directory; created if missing. Existing files are never overwritten")
     private @Nullable Path directory;
 
-    @Option(names = "--for", paramLabel = "DURATION", description = "Stop after this duration, for example 10m")
+    @Option(
+            names = "--for",
+            paramLabel = "DURATION",
+            description = "Stop after this duration, for example 10m; up to 10s later if a member is not scraped yet")
     private @Nullable String length;
 
     @Option(
@@ -146,15 +149,15 @@ final class RecordCommand implements Callable<Integer> {
         RecordingQueue recording = open(config);
         RecordingReport report =
                 new RecordingReport(console, format.isJson(), clusters, Objects.requireNonNull(directory), clock);
+        Recorder recorder =
+                new Recorder(configured, profiles, recording, ScrapeSettings.forVersion(Version.TEXT), clock);
         try {
-            Recorder recorder =
-                    new Recorder(configured, profiles, recording, ScrapeSettings.forVersion(Version.TEXT), clock);
             String id = AgentRun.await(
                     run.vertx().deployVerticle(recorder),
                     START,
                     failure -> CommandFailure.failed("failed to start recording: " + failure));
             awaitEnd(recording, report, signal, time);
-            awaitFirstScrapes(clusters, recording, signal);
+            awaitFirstScrapes(recorder, recording, report, signal);
             Void ended = AgentRun.await(
                     run.vertx().undeploy(id),
                     STOP,
@@ -167,7 +170,7 @@ final class RecordCommand implements Callable<Integer> {
         if (failure != null) {
             throw unwritable(failure, "; the data written so far can be replayed");
         }
-        unscraped(clusters, recording).forEach(name -> remark(name + ": the recording ended before its first scrape"));
+        recorder.unscrapedMembers().forEach(name -> remark(name + ": the recording ended before its first scrape"));
         return ExitCode.OK;
     }
 
@@ -180,24 +183,17 @@ final class RecordCommand implements Callable<Integer> {
         }
     }
 
-    /** The first scrapes are spread over a second and can be slow, so a short recording would miss whole clusters. */
-    private void awaitFirstScrapes(List<ClusterConfig> clusters, RecordingQueue recording, StopSignal signal)
+    /** The first scrapes are spread over a second and can be slow, so a short recording would miss members. */
+    private static void awaitFirstScrapes(
+            Recorder recorder, RecordingQueue recording, RecordingReport report, StopSignal signal)
             throws InterruptedException {
-        long start = clock.nanos();
-        while (!unscraped(clusters, recording).isEmpty() && recording.failure() == null) {
-            if (clock.nanos() - start > FIRST_SCRAPE_TIMEOUT.toNanos() || signal.comesWithin(FIRST_SCRAPE_POLL)) {
-                return;
-            }
+        Duration deadline = report.passed().plus(FIRST_SCRAPE_TIMEOUT);
+        while (!recorder.unscrapedMembers().isEmpty()
+                && recording.failure() == null
+                && report.passed().compareTo(deadline) < 0
+                && !signal.comesWithin(FIRST_SCRAPE_POLL)) {
+            report.progress(recording.tally());
         }
-    }
-
-    /** Returns the clusters whose first scrape has not ended. A cluster that has only logs is never scraped. */
-    private static List<String> unscraped(List<ClusterConfig> clusters, RecordingQueue recording) {
-        return clusters.stream()
-                .filter(cluster -> cluster.members().stream().anyMatch(member -> member.metrics() != null))
-                .map(ClusterConfig::name)
-                .filter(name -> !recording.wasScraped(name))
-                .toList();
     }
 
     private static Duration shorter(Duration one, Duration other) {

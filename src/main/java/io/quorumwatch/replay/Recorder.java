@@ -25,6 +25,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +45,8 @@ public final class Recorder extends VerticleBase {
     private final ScrapeSettings settings;
     private final AgentClock clock;
     private final LogFollowers followers;
+    private final Set<String> scrapedMembers = ConcurrentHashMap.newKeySet();
+    private volatile List<ClusterConfig> discovered = List.of();
     private @Nullable MemberScraper scraper;
 
     /** @param recording where it goes; closed by whoever made it, when this has been undeployed */
@@ -70,7 +74,7 @@ public final class Recorder extends VerticleBase {
         scraper = new MemberScraper(
                 profiles::readerFor,
                 reading -> {},
-                discovery.observing((look, bytes, took) -> recording.add(withoutUnreadText(look))),
+                discovery.observing((look, bytes, took) -> onScrape(look)),
                 settings,
                 clock);
         return vertx.deployVerticle(scraper)
@@ -84,7 +88,26 @@ public final class Recorder extends VerticleBase {
                 .compose(this::apply);
     }
 
+    /**
+     * Returns the current members whose first scrape has not ended, each as {@code CLUSTER/MEMBER}. A member that has only logs is not
+     * listed. May be called from any thread.
+     */
+    public List<String> unscrapedMembers() {
+        return discovered.stream()
+                .flatMap(cluster -> cluster.members().stream()
+                        .filter(member -> member.metrics() != null)
+                        .map(member -> cluster.name() + "/" + member.name()))
+                .filter(name -> !scrapedMembers.contains(name))
+                .toList();
+    }
+
+    private void onScrape(Look scrape) {
+        recording.add(withoutUnreadText(scrape));
+        scrapedMembers.add(scrape.watched() + "/" + scrape.member().name());
+    }
+
     private Future<?> apply(AgentConfig found) {
+        discovered = found.clusters();
         return Future.join(
                 followers.apply(found.clusters()),
                 Objects.requireNonNull(scraper).apply(found.clusters()));

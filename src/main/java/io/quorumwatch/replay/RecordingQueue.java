@@ -12,9 +12,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -43,7 +41,6 @@ public final class RecordingQueue implements AutoCloseable {
 
     private final Map<String, RecordingWriter> writers = new LinkedHashMap<>();
     private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
-    private final Set<String> scrapedClusters = ConcurrentHashMap.newKeySet();
     private final long mostBytes;
     private final AgentClock clock;
     private final Thread thread = new Thread(this::write, "recording");
@@ -103,7 +100,6 @@ public final class RecordingQueue implements AutoCloseable {
         if (!isWhole || !offer(size(look), () -> writer(look.watched()).add(look))) {
             lostLooks.increment();
         }
-        scrapedClusters.add(look.watched());
     }
 
     void add(String watched, MemberChange change) {
@@ -196,11 +192,6 @@ public final class RecordingQueue implements AutoCloseable {
     /** What has been written so far. */
     public Tally tally() {
         return new Tally(looks.sum(), failedLooks.sum(), lines.sum(), bytes.sum(), lostLooks.sum(), lostLines.sum());
-    }
-
-    /** Returns whether a scrape of the cluster has ended, including one that failed or was dropped. */
-    public boolean wasScraped(String cluster) {
-        return scrapedClusters.contains(cluster);
     }
 
     /** Why nothing can be written any more; null as long as it can. */

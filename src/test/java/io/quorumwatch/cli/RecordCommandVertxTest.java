@@ -11,6 +11,8 @@ import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetSocket;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -18,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -149,7 +152,23 @@ class RecordCommandVertxTest {
     }
 
     @Test
-    void aClusterWhoseFirstScrapeDoesNotEndIsNamed(Vertx vertx) throws Exception {
+    void aShortRecordingWaitsForTheSlowestMember(Vertx vertx) throws Exception {
+        FakeMember responding = FakeMember.start(vertx, LEADER);
+        FakeMember silent = FakeMember.start(vertx, FakeAnswer.silence());
+
+        Ended ended = record(cluster("kv", responding, silent).replace("100ms", "2s"), "--for", "1ms");
+
+        assertThat(ended.code()).isZero();
+        assertThat(ended.err()).isEmpty();
+        try (InputStream pages = new GZIPInputStream(Files.newInputStream(directory.resolve("r/pages.jsonl.gz")))) {
+            assertThat(new String(pages.readAllBytes(), StandardCharsets.UTF_8).lines())
+                    .map(line -> new JsonObject(line).getString("member"))
+                    .contains("m0", "m1");
+        }
+    }
+
+    @Test
+    void aMemberWhoseFirstScrapeDoesNotEndIsNamed(Vertx vertx) throws Exception {
         FakeMember silent = FakeMember.start(vertx, FakeAnswer.silence());
 
         Ended ended = record("""
@@ -160,7 +179,7 @@ class RecordCommandVertxTest {
         assertThat(ended.errLines())
                 .singleElement()
                 .asString()
-                .endsWith("kv: the recording ended before its first scrape");
+                .endsWith("kv/m0: the recording ended before its first scrape");
     }
 
     @Test
