@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
             "A single cluster is recorded into DIR, several into DIR/CLUSTER." + " Credentials are not recorded."
         },
         exitCodeList = {
-            "0:The --for duration elapsed and the recording is complete",
+            "0:The --for duration elapsed and the recording was written",
             "1:The recording could not be written",
             ExitCode.USAGE_HELP,
             ExitCode.INTERRUPTED_HELP,

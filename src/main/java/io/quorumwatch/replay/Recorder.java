@@ -45,9 +45,12 @@ public final class Recorder extends VerticleBase {
     private final ScrapeSettings settings;
     private final AgentClock clock;
     private final LogFollowers followers;
-    private final Set<String> scrapedMembers = ConcurrentHashMap.newKeySet();
+    private final Set<Target> scraped = ConcurrentHashMap.newKeySet();
     private volatile List<ClusterConfig> discovered = List.of();
     private @Nullable MemberScraper scraper;
+
+    /** Identifies a member by its address, because discovery can rename it after its first scrape. */
+    private record Target(String cluster, @Nullable String address) {}
 
     /** @param recording where it goes; closed by whoever made it, when this has been undeployed */
     public Recorder(
@@ -96,14 +99,14 @@ public final class Recorder extends VerticleBase {
         return discovered.stream()
                 .flatMap(cluster -> cluster.members().stream()
                         .filter(member -> member.metrics() != null)
+                        .filter(member -> !scraped.contains(new Target(cluster.name(), member.address())))
                         .map(member -> cluster.name() + "/" + member.name()))
-                .filter(name -> !scrapedMembers.contains(name))
                 .toList();
     }
 
     private void onScrape(Look scrape) {
         recording.add(withoutUnreadText(scrape));
-        scrapedMembers.add(scrape.watched() + "/" + scrape.member().name());
+        scraped.add(new Target(scrape.watched(), scrape.member().address()));
     }
 
     private Future<?> apply(AgentConfig found) {
