@@ -4,6 +4,7 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.JsonSources;
@@ -25,7 +26,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -45,8 +45,8 @@ public final class Recorder extends VerticleBase {
     private final ScrapeSettings settings;
     private final AgentClock clock;
     private final LogFollowers followers;
-    private final Set<Target> scraped = ConcurrentHashMap.newKeySet();
-    private volatile List<ClusterConfig> discovered = List.of();
+    private final Map<Target, String> unscraped = new ConcurrentHashMap<>();
+    private boolean hasMembers;
     private @Nullable MemberScraper scraper;
 
     /** Identifies a member by its address, because discovery can rename it after its first scrape. */
@@ -92,25 +92,38 @@ public final class Recorder extends VerticleBase {
     }
 
     /**
-     * Returns the current members whose first scrape has not ended, each as {@code CLUSTER/MEMBER}. A member that has only logs is not
-     * listed. May be called from any thread.
+     * Returns the initial members whose first scrape has not ended, each as {@code CLUSTER/MEMBER}. Members that have only logs, or that
+     * discovery has since moved or removed, are not listed. May be called from any thread.
      */
     public List<String> unscrapedMembers() {
-        return discovered.stream()
-                .flatMap(cluster -> cluster.members().stream()
-                        .filter(member -> member.metrics() != null)
-                        .filter(member -> !scraped.contains(new Target(cluster.name(), member.address())))
-                        .map(member -> cluster.name() + "/" + member.name()))
-                .toList();
+        return unscraped.values().stream().sorted().toList();
     }
 
     private void onScrape(Look scrape) {
         recording.add(withoutUnreadText(scrape));
-        scraped.add(new Target(scrape.watched(), scrape.member().address()));
+        unscraped.remove(new Target(scrape.watched(), scrape.member().address()));
+    }
+
+    /** Tracks only the initial members, because a later one is not scraped before the next interval. */
+    private void trackMembers(List<ClusterConfig> found) {
+        Map<Target, String> current = new HashMap<>();
+        for (ClusterConfig cluster : found) {
+            for (MemberConfig member : cluster.members()) {
+                if (member.metrics() != null) {
+                    current.put(new Target(cluster.name(), member.address()), cluster.name() + "/" + member.name());
+                }
+            }
+        }
+        if (hasMembers) {
+            unscraped.keySet().retainAll(current.keySet());
+        } else {
+            unscraped.putAll(current);
+            hasMembers = true;
+        }
     }
 
     private Future<?> apply(AgentConfig found) {
-        discovered = found.clusters();
+        trackMembers(found.clusters());
         return Future.join(
                 followers.apply(found.clusters()),
                 Objects.requireNonNull(scraper).apply(found.clusters()));

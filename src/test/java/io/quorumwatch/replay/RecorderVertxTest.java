@@ -39,10 +39,10 @@ class RecorderVertxTest {
     private Path directory;
 
     @Test
-    void aRenamedMemberStaysScrapedAndAnAddedOneIsUnscraped(Vertx vertx) throws Exception {
+    void onlyInitialMembersThatKeepTheirAddressAreUnscraped(Vertx vertx) throws Exception {
         FakeMember renamed = FakeMember.start(vertx, PAGE);
-        FakeMember added = FakeMember.start(vertx, FakeAnswer.silence());
-        discover(Map.of("old-name", renamed));
+        FakeMember stuck = silentMember(vertx);
+        discover(Map.of("old-name", renamed, "moved", silentMember(vertx), "stuck", stuck));
         Path file = Files.writeString(directory.resolve("q.yaml"), """
                 clusters:
                 - {name: kv, profile: etcd, poll-every: 1h, scrape-timeout: 1h, discover: {file-sd: [targets.json]}}
@@ -59,17 +59,21 @@ class RecorderVertxTest {
             Eventually.passes(
                     "the first scrape",
                     Waiting.LIMIT,
-                    () -> assertThat(recorder.unscrapedMembers()).isEmpty());
+                    () -> assertThat(recorder.unscrapedMembers()).containsExactly("kv/moved", "kv/stuck"));
 
-            discover(Map.of("new-name", renamed, "added", added));
+            discover(Map.of(
+                    "new-name", renamed, "moved", silentMember(vertx), "stuck", stuck, "added", silentMember(vertx)));
+
             Eventually.passes(
                     "the new members",
                     Waiting.LIMIT,
-                    () -> assertThat(recorder.unscrapedMembers()).isNotEmpty());
-
-            assertThat(recorder.unscrapedMembers()).containsExactly("kv/added");
+                    () -> assertThat(recorder.unscrapedMembers()).containsExactly("kv/stuck"));
             Waiting.await(vertx.undeploy(deployment));
         }
+    }
+
+    private static FakeMember silentMember(Vertx vertx) throws Exception {
+        return FakeMember.start(vertx, FakeAnswer.silence());
     }
 
     private void discover(Map<String, FakeMember> members) throws IOException {
