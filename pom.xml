@@ -53,7 +53,6 @@
     <assertj.version>3.27.7</assertj.version>
     <selenium.version>4.53.0</selenium.version>
     <archunit.version>1.5.0</archunit.version>
-    <japicmp.version>0.27.0</japicmp.version>
     <json-schema-validator.version>1.5.9</json-schema-validator.version>
     <ratis.version>3.2.2</ratis.version>
     <jraft.version>1.4.1</jraft.version>
@@ -407,12 +406,6 @@
           <artifactId>jackson-dataformat-yaml</artifactId>
         </exclusion>
       </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>com.github.siom79.japicmp</groupId>
-      <artifactId>japicmp</artifactId>
-      <version>${japicmp.version}</version>
-      <scope>test</scope>
     </dependency>
   </dependencies>
 

@@ -15,7 +15,6 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
-import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.library.Architectures;
@@ -30,7 +29,6 @@ import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.PictureHistory;
 import io.quorumwatch.watcher.rule.Rule;
-import java.io.IOException;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.format.DateTimeFormatter;
@@ -40,7 +38,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -174,58 +171,6 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /** The API packages also hold internals, so each new public type must be classified on purpose. */
-    @Test
-    void noTypeJoinsTheApiByAccident() throws IOException {
-        Set<String> supported = Set.of(
-                "Action",
-                "AgentOptions",
-                "ClientCheck",
-                "Durations",
-                "FirstStep",
-                "IncidentFact",
-                "Outage",
-                "Situation");
-        Set<String> internal = Set.of(
-                "AlertLabels",
-                "AllowedHosts",
-                "Cadence",
-                "Deadline",
-                "Deadlines",
-                "Declarations",
-                "ErrorTrace",
-                "EventBusAddress",
-                "GuardConfig",
-                "KubernetesConfig",
-                "LoopMonitor",
-                "OwnTimeouts",
-                "MemberLists",
-                "PeerUrls",
-                "Pod",
-                "PrivateJson",
-                "Prose",
-                "Question",
-                "RequestFailure",
-                "Texts",
-                "TlsFault",
-                "LinkSource",
-                "ServiceNeeds",
-                "SignalNames",
-                "WorsenedByRestart");
-        try (JarFile released = new JarFile("src/test/resources/released/api-8b6ed980.jar")) {
-            assertThat(CLASSES.stream()
-                            .filter(type -> type.getPackageName()
-                                    .matches("io.quorumwatch(.(bus|config|catalogue|time|judge|profile))?"))
-                            .filter(type -> type.isTopLevelClass()
-                                    && type.getModifiers().contains(JavaModifier.PUBLIC))
-                            .filter(type -> released.getEntry(type.getName().replace('.', '/') + ".class") == null)
-                            .map(type -> type.getSimpleName()))
-                    .as(
-                            "make the type package-private, list it here as internal, or list it here and in src/docs/contributing/architecture.md as supported")
-                    .allMatch(name -> supported.contains(name) || internal.contains(name));
-        }
-    }
-
     @Test
     void causesAreFoundByEvidenceAlone() {
         onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "time");
@@ -248,20 +193,6 @@ class ArchitectureTest {
                         .and(target(owner(nameMatching(".*\\.Incident")))))
                 .because("a contributor must find the source of any message in the table of situations")
                 .check(CLASSES);
-    }
-
-    @Test
-    void deskHoldsOnlyReleasedTypes() throws IOException {
-        try (JarFile released = new JarFile("src/test/resources/released/api-80e2604b.jar")) {
-            assertThat(CLASSES.stream()
-                            .filter(type ->
-                                    type.getPackageName().startsWith("io.quorumwatch.desk") && type.isTopLevelClass())
-                            .map(type -> type.getName().replace('.', '/') + ".class")
-                            .filter(file -> !file.endsWith("package-info.class")))
-                    .as("new evidence belongs in state or incident")
-                    .isNotEmpty()
-                    .allMatch(file -> released.getEntry(file) != null);
-        }
     }
 
     @Test

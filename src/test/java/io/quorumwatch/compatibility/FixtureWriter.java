@@ -2,6 +2,8 @@ package io.quorumwatch.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.FleetTraffic;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
@@ -13,6 +15,7 @@ import io.vertx.core.http.HttpServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -42,6 +45,7 @@ final class FixtureWriter {
                 FleetFingerprintTest.fingerprints(fixtures.resolve("fleet.yaml")) + "\n");
         try (WorkDirectory work = WorkDirectory.create("fixtures")) {
             writeResponses(fixtures, work.path());
+            writeFleetMessages(fixtures, Files.createDirectory(work.path().resolve("fleet")));
             writeJournal(fixtures.resolve("journal"), work.path().resolve("outage"));
         }
     }
@@ -66,6 +70,15 @@ final class FixtureWriter {
         } finally {
             HttpOutputVertxTest.stop();
         }
+    }
+
+    private static void writeFleetMessages(Path fixtures, Path work) throws Exception {
+        ObjectMapper json = new ObjectMapper();
+        List<String> lines = new ArrayList<>();
+        for (FleetTraffic.Message message : FleetMessagesVertxTest.distinct(FleetTraffic.record(work))) {
+            lines.add(json.writeValueAsString(message));
+        }
+        Files.write(fixtures.resolve("fleet-messages.jsonl"), lines);
     }
 
     /** Each of the agent's own series, as its name and label names. */

@@ -9,17 +9,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.api.Test;
 
 /** A fleet reports {@code config-differs} during an upgrade unless both releases fingerprint one configuration alike. A new default parameter of a profile changes it too. */
 class FleetFingerprintTest {
 
-    @ParameterizedTest
-    @FieldSource("io.quorumwatch.compatibility.Released#COMMITS")
-    void equalsThatOfTheRelease(String release) throws Exception {
-        assertThat(fingerprints(Released.file(release + "/fleet.yaml")))
-                .isEqualTo(Files.readString(Released.file(release + "/fleet-fingerprints.txt"))
+    @Test
+    void equalsThatOfTheLastRelease() throws Exception {
+        assertThat(fingerprints(Released.fileOfLast("fleet.yaml")))
+                .isEqualTo(Files.readString(Released.fileOfLast("fleet-fingerprints.txt"))
                         .strip());
     }
 

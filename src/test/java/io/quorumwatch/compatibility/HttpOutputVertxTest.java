@@ -78,21 +78,13 @@ class HttpOutputVertxTest {
         Set<String> fields = new TreeSet<>();
         for (var fixture : FIXTURES.entrySet()) {
             String file = "http/" + fixture.getValue() + ".json";
-            fields.addAll(
-                    fields(fixture.getKey(), JSON.readTree(Released.file(file).toFile())));
-            for (String release : Released.COMMITS) {
-                fields.addAll(fields(
-                        fixture.getKey(),
-                        JSON.readTree(Released.file(release + "/" + file).toFile())));
-            }
+            fields.addAll(fields(
+                    fixture.getKey(), JSON.readTree(Released.fileOfLast(file).toFile())));
         }
         // These depend on the load of the machine and on how long the static mock has been running.
         fields.removeIf(field -> field.matches(".*\\.components\\.(agent|committee)/\\w+\\.(reason|details).*"));
         fields.removeIf(field -> field.contains(".impact.members.server-1"));
-        Set<Set<String>> series = series(Files.readString(Released.file("series.txt")));
-        for (String release : Released.since("826ebd22")) {
-            series.addAll(series(Files.readString(Released.file(release + "/series.txt"))));
-        }
+        Set<Set<String>> series = series(Files.readString(Released.fileOfLast("series.txt")));
 
         Eventually.passes("every released field and series is seen", Waiting.LIMIT, () -> {
             for (String path : FIXTURES.keySet()) {

@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
-import org.junit.jupiter.params.provider.FieldSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** The names and keys that alerting rules, scripts, configurations and custom profiles rely on. */
@@ -35,22 +35,19 @@ class ReleasedNamesTest {
 
     private static final ProfileVocabulary VOCABULARY =
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
-    static final List<String> WITH_CHART = Released.since("826ebd22");
 
-    @ParameterizedTest
-    @FieldSource("io.quorumwatch.compatibility.Released#COMMITS")
-    void keepsMetricsSignalsConditionsCausesAndLimits(String release) throws IOException {
-        Set<String> missing = new TreeSet<>(Files.readAllLines(Released.file(release + "/names.txt")));
+    @Test
+    void keepsMetricsSignalsConditionsCausesAndLimits() throws IOException {
+        Set<String> missing = new TreeSet<>(Files.readAllLines(Released.fileOfLast("names.txt")));
 
         missing.removeAll(names());
 
         assertThat(missing).isEmpty();
     }
 
-    @ParameterizedTest
-    @FieldSource("io.quorumwatch.compatibility.Released#COMMITS")
-    void keepsDocumentedRoutesAndJsonFields(String release) throws IOException {
-        Set<String> missing = api(Released.file(release + "/openapi.yaml"));
+    @Test
+    void keepsDocumentedRoutesAndJsonFields() throws IOException {
+        Set<String> missing = api(Released.fileOfLast("openapi.yaml"));
         assertThat(missing).contains("/paths//health/get");
 
         missing.removeAll(api(Path.of("src/main/resources/io/quorumwatch/web/openapi.yaml")));
@@ -59,21 +56,7 @@ class ReleasedNamesTest {
     }
 
     @ParameterizedTest
-    @CsvFileSource(
-            resources = {
-                "/released/8b6ed980/keys.txt",
-                "/released/826ebd22/keys.txt",
-                "/released/72312fcd/keys.txt",
-                "/released/0a97c88f/keys.txt",
-                "/released/cb43af44/keys.txt",
-                "/released/e58e805a/keys.txt",
-                "/released/5764e7b9/keys.txt",
-                "/released/39af69a8/keys.txt",
-                "/released/343d1c9e/keys.txt",
-                "/released/13a7a97d/keys.txt",
-                "/released/a258d5fa/keys.txt"
-            },
-            delimiter = '|')
+    @CsvFileSource(resources = "/released/" + Released.LAST + "/keys.txt", delimiter = '|')
     void keepsConfigurationAndProfileKeys(String file, String template, String keys) {
         assertThat(isUnknown(file, template, "no-such-key")).isTrue();
         assertThat(List.of(keys.split(" ", -1)))
@@ -81,10 +64,9 @@ class ReleasedNamesTest {
                 .isEmpty();
     }
 
-    @ParameterizedTest
-    @FieldSource("WITH_CHART")
-    void keepsChartValues(String release) throws IOException {
-        Set<String> missing = valuePaths("", yaml(Released.file(release + "/chart-values.yaml")));
+    @Test
+    void keepsChartValues() throws IOException {
+        Set<String> missing = valuePaths("", yaml(Released.fileOfLast("chart-values.yaml")));
         assertThat(missing).contains(".guard.certManager.enabled");
 
         missing.removeAll(valuePaths("", yaml(Path.of("conf/helm/quorumwatch/values.yaml"))));

@@ -2,32 +2,59 @@ package io.quorumwatch.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.FleetTraffic.Message;
+import io.quorumwatch.compatibility.Released;
+import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.internal.Gzip;
 import io.vertx.core.buffer.Buffer;
-import java.time.Instant;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
+/** The state that agents of the last release replicate. Their other messages have the formats of their stored files. */
 class WireCompatibilityTest {
 
-    /** The entry of the releases up to 0.8.0. */
-    record ReleasedEntry(
-            ClusterSpec spec, Opinion opinion, SharedIncident incident, Map<String, List<Instant>> receipts) {}
+    private static final ObjectMapper JSON = new ObjectMapper();
+    private static final byte VERSION = 1;
 
-    @Test
-    void anEntryOfAReleaseHasNoUnconfirmedIncident() {
-        Buffer message = WireFormat.encode(new ReleasedEntry(null, null, null, Map.of()));
-
-        assertThat(WireFormat.decode(message, ClusterEntry.class)).isEqualTo(ClusterEntry.EMPTY);
+    static List<Message> messages() throws IOException {
+        return Released.fleetMessages().stream()
+                .filter(each -> List.of(Replicator.STATE, Replicator.SYNC).contains(each.topic()))
+                .toList();
     }
 
-    @Test
-    void aReleaseDoesNotSeeAnUnconfirmedIncident() {
-        SharedIncident open = IncidentRules.raise(null, UnwatchedRule.incident("kv", Instant.EPOCH), Instant.EPOCH);
-        Buffer message = WireFormat.encode(new ClusterEntry(null, null, null, Map.of(), open));
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("messages")
+    void readsAndForwardsEveryValue(Message message) throws IOException {
+        boolean isRequest = message.topic().equals(Replicator.SYNC) && !message.response();
+        Class<?> type = isRequest ? Replicator.SyncRequest.class : Replicator.Update.class;
+        Buffer received = Buffer.buffer()
+                .appendByte(VERSION)
+                .appendBytes(Gzip.compress(message.text().getBytes(StandardCharsets.UTF_8)));
 
-        assertThat(WireFormat.decode(message, ReleasedEntry.class).incident()).isNull();
-        assertThat(WireFormat.decode(message, ClusterEntry.class).unconfirmed().id())
-                .isEqualTo(open.id());
+        Buffer sent = WireFormat.encode(WireFormat.decode(received, type));
+
+        assertThat(sent.getByte(0)).isEqualTo(VERSION);
+        byte[] text = Gzip.decompress(sent.getBytes(1, sent.length()), FleetTransport.MAX_MESSAGE_BYTES);
+        assertThat(values("", JSON.readTree(text))).containsAll(values("", JSON.readTree(message.text())));
+    }
+
+    /** Each value with its path. The order of an array is left out, because some are sets. */
+    private static List<String> values(String path, JsonNode node) {
+        if (node.isArray()) {
+            return node.valueStream()
+                    .flatMap(element -> values(path + "[]", element).stream())
+                    .toList();
+        }
+        if (node.isObject()) {
+            return node.properties().stream()
+                    .flatMap(field -> values(path + "." + field.getKey(), field.getValue()).stream())
+                    .toList();
+        }
+        return List.of(path + "=" + node);
     }
 }

@@ -22,7 +22,8 @@ class ReleasedDeliveriesTest {
         "343d1c9e, outage",
         "13a7a97d, outage/1798966560",
         "2df84bb3, outage/1799035070",
-        "a258d5fa, outage/1799089230"
+        "a258d5fa, outage/1799089230",
+        "8400ddb1, outage/1799154530"
     })
     void anOpenOutageKeepsItsDeduplicationKey(String release, String suffix, @TempDir Path journal) throws IOException {
         Files.copy(
