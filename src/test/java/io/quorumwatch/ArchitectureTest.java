@@ -28,6 +28,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.PictureHistory;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import io.quorumwatch.watcher.rule.Rule;
 import java.time.Clock;
 import java.time.Instant;
@@ -156,6 +157,7 @@ class ArchitectureTest {
 
         assertThat(CLASSES.stream()
                         .filter(type -> type.isAssignableTo(Rule.class) && !type.isInterface())
+                        .filter(type -> !type.isAssignableTo(ConcernRule.class))
                         .map(type -> type.getSimpleName().toLowerCase(Locale.ROOT)))
                 .contains("leaderabsent")
                 .isSubsetOf(conditions);

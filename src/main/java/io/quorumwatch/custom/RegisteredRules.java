@@ -4,11 +4,11 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 
 /** Reports the latest result of each registered watcher. It keeps no state, so one instance serves all clusters. */
-public record RegisteredRules(WatcherRegistry registry) implements Rules {
+public record RegisteredRules(WatcherRegistry registry) implements ConcernRule {
 
     @Override
     public Concern concern() {
@@ -16,7 +16,7 @@ public record RegisteredRules(WatcherRegistry registry) implements Rules {
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         for (ConditionSpec condition : view.plan().catalogue().registered()) {
             Registration registration = registry.get(view.plan().watched(), condition.key());
             Result result = registration == null ? Result.NONE : registration.result();

@@ -15,6 +15,8 @@ import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.judge.Assessment.Output;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.ConcernRule;
+import io.quorumwatch.watcher.rule.RuleSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -41,11 +43,11 @@ public final class ConcernJudge {
 
     private final ErrorBarrier barrier;
     private WatchPlan plan;
-    private Rules rules;
+    private RuleSet rules;
     private ClusterView view;
     private final Timelines timelines = new Timelines();
     private AgentDoubt doubt = AgentDoubt.NONE;
-    /** The {@link Rules#figuresMoved} of what was said last of all that stands. */
+    /** The {@link RuleSet#figureChanges} of what was said last of all that stands. */
     private long figuresSaid;
 
     private boolean committeeChanged;
@@ -59,20 +61,25 @@ public final class ConcernJudge {
     /** Whether a rule has failed in the running assessment. */
     private boolean incomplete;
 
+    /** Creates an evaluation that passes on whatever its only rule throws. */
+    public ConcernJudge(WatchPlan plan, ConcernRule rule) {
+        this(plan, new ProfileRules(List.of(rule)));
+    }
+
     /** Creates an evaluation that passes on whatever the rules throw. */
-    public ConcernJudge(WatchPlan plan, Rules rules) {
+    public ConcernJudge(WatchPlan plan, ProfileRules rules) {
         this(plan, rules, ErrorBarrier.NONE);
     }
 
     /** Creates an evaluation in which the results of a rule that throws are unknown. */
-    ConcernJudge(WatchPlan plan, Rules rules, ErrorBarrier barrier) {
+    ConcernJudge(WatchPlan plan, ProfileRules rules, ErrorBarrier barrier) {
         this.plan = plan;
         this.barrier = barrier;
         this.rules = guarded(rules);
         this.view = new ClusterView(plan);
     }
 
-    private Rules guarded(Rules unguarded) {
+    private RuleSet guarded(ProfileRules unguarded) {
         return GuardedRules.of(unguarded, barrier, () -> incomplete = true);
     }
 
@@ -91,8 +98,8 @@ public final class ConcernJudge {
         List<Verdict> own = before.stream()
                 .filter(verdict -> verdict.concern() == rules.concern())
                 .toList();
-        own.forEach(verdict -> rules.resume(verdict, now));
-        timelines.resume(new Resumption(own, seenUntil, plan.tellsAfter(), rules::timeToShow));
+        own.forEach(verdict -> rules.restore(verdict, now));
+        timelines.resume(new Resumption(own, seenUntil, plan.tellsAfter(), rules::timeToDetect));
     }
 
     /** Takes a reading in and derives the cluster state from it; says nothing yet. */
@@ -126,18 +133,21 @@ public final class ConcernJudge {
         List<MemberView> before = view.committee();
         view.show(state);
         committeeChanged |= !before.equals(view.committee());
-        rules.read(view, state.reading());
+        MemberView scraped = view.member(state.reading().member());
+        if (scraped != null) {
+            rules.onScrape(view, scraped, state.reading());
+        }
     }
 
     /** Whether what logs say matters to it. */
     public boolean hearsEvents() {
-        return rules.hearsEvents();
+        return rules.readsLogEvents();
     }
 
     /** Takes in what a log says; says nothing yet. One of a member that is not configured is left out. */
     public void hear(LogEvent event) {
         if (view.member(event.member()) != null) {
-            rules.hear(view, event);
+            rules.onLogEvent(view, event);
             unsettledUntil = event.readAt().plus(Timing.SOON);
         }
     }
@@ -152,14 +162,14 @@ public final class ConcernJudge {
      * Forgets what it has seen, and judges by these rules, which have seen nothing: the times of what was seen cannot be compared with
      * those to come. What fired stays so until it is seen to be over, and is handed to them as after a restart.
      */
-    public void startOver(Rules fresh, Instant now) {
+    public void startOver(ProfileRules fresh, Instant now) {
         rules = guarded(fresh);
         view = new ClusterView(plan);
         timelines.forEach((condition, subject, timeline) -> {
             if (timeline.hasFired()) {
                 Verdict fired = timeline.saidAgain(plan.watched(), subject, now);
-                rules.resume(fired, now);
-                Duration longer = rules.timeToShow(fired);
+                rules.restore(fired, now);
+                Duration longer = rules.timeToDetect(fired);
                 if (!longer.isZero()) {
                     timeline.showsFrom(now.plus(plan.tellsAfter()).plus(longer));
                 }
@@ -176,7 +186,7 @@ public final class ConcernJudge {
     public List<Verdict> change(WatchPlan changed, Instant now) {
         plan = changed;
         view.show(view.state().withPlan(changed));
-        rules.change(
+        rules.onPlanChange(
                 changed, changed.members().stream().map(MemberConfig::name).collect(Collectors.toUnmodifiableSet()));
         List<Verdict> changes = new ArrayList<>();
         runRules(now, changes, Output.CHANGES);
@@ -232,7 +242,7 @@ public final class ConcernJudge {
 
     /** Judges at this time and returns what stands, changed or not: the heartbeat. */
     public List<Verdict> heartbeat(Instant now) {
-        figuresSaid = rules.figuresMoved();
+        figuresSaid = rules.figureChanges();
         refreshedAt = now;
         List<Verdict> standing = new ArrayList<>();
         assess(now, standing, Output.ALL);
@@ -247,7 +257,7 @@ public final class ConcernJudge {
         List<Verdict> changes = new ArrayList<>(0);
         MemberView scraped =
                 Objects.requireNonNull(view.member(view.state().reading().member()));
-        rules.assessScrape(
+        rules.evaluateScrape(
                 now, view, scraped, new Assessment(view, timelines, doubt, now, changes, Output.CHANGES, barrier));
         if (incomplete || !changes.isEmpty()) {
             assess(now, changes, Output.CHANGES);
@@ -265,7 +275,7 @@ public final class ConcernJudge {
 
     /**
      * Like {@link #heartbeat}, without the verdicts that are the same as before, evidence included. In a quiet cluster, and before the first
-     * scrape, it evaluates only what {@link Rules#assessHeartbeat} asks for.
+     * scrape, it evaluates only what {@link RuleSet#refreshFigures} asks for.
      */
     List<Verdict> refresh(Instant now) {
         List<Verdict> changes = new ArrayList<>(0);
@@ -274,7 +284,7 @@ public final class ConcernJudge {
                 && !owesFigures()
                 && !now.isBefore(refreshedAt)
                 && now.isBefore(refreshedAt.plus(QUIET_REFRESH))) {
-            rules.assessHeartbeat(
+            rules.refreshFigures(
                     now,
                     view,
                     new Assessment(view, timelines, doubt, now, changes, Output.CHANGES_AND_NEW_EVIDENCE, barrier));
@@ -282,7 +292,7 @@ public final class ConcernJudge {
                 return changes;
             }
         }
-        figuresSaid = rules.figuresMoved();
+        figuresSaid = rules.figureChanges();
         refreshedAt = now;
         assess(now, changes, Output.CHANGES_AND_NEW_EVIDENCE);
         return changes;
@@ -303,7 +313,7 @@ public final class ConcernJudge {
 
     /** Whether figures that are shown by themselves have moved since the last heartbeat. */
     boolean owesFigures() {
-        return rules.figuresMoved() != figuresSaid;
+        return rules.figureChanges() != figuresSaid;
     }
 
     /** The next time after {@code now} at which a verdict may change without a new reading; {@link Instant#MAX} for never. */
@@ -321,7 +331,7 @@ public final class ConcernJudge {
         timelines.beginAssessment();
         incomplete = false;
         Assessment assessment = new Assessment(view, timelines, doubt, now, out, output, barrier);
-        rules.assess(now, view, assessment);
+        rules.evaluate(now, view, assessment);
         if (incomplete) {
             assessment.reportMissingAsUnknown(concern());
         }

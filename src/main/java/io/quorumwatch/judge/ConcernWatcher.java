@@ -23,6 +23,7 @@ import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.PauseDetector;
 import io.quorumwatch.time.PollLoop;
 import io.quorumwatch.time.Timers;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;
@@ -63,7 +64,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     private static final String EVALUATION = "condition evaluation";
 
     private final AgentClock clock;
-    private Function<WatchPlan, Rules> rules;
+    private Function<WatchPlan, ProfileRules> rules;
     private final Map<String, WatchedCluster> clusters = new HashMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue();
     private final List<WatchPlan> initialPlans;
@@ -92,7 +93,7 @@ public abstract class ConcernWatcher extends VerticleBase {
      * @param plans the clusters to judge
      * @param rules makes the rules of this concern for one cluster
      */
-    protected ConcernWatcher(AgentClock clock, List<WatchPlan> plans, Function<WatchPlan, Rules> rules) {
+    protected ConcernWatcher(AgentClock clock, List<WatchPlan> plans, Function<WatchPlan, ProfileRules> rules) {
         this.clock = clock;
         this.initialPlans = List.copyOf(plans);
         this.rules = rules;
@@ -113,16 +114,16 @@ public abstract class ConcernWatcher extends VerticleBase {
     }
 
     /** For the agent's own use: also evaluates these stateless rules, if they are of this watcher's concern. Call it before deployment. */
-    public final void include(Rules shared) {
-        Function<WatchPlan, Rules> own = rules;
+    public final void include(ConcernRule shared) {
+        Function<WatchPlan, ProfileRules> own = rules;
         rules = plan -> {
-            Rules fresh = own.apply(plan);
-            return fresh.concern() == shared.concern() ? ProfileRules.join(fresh, shared, plan) : fresh;
+            ProfileRules fresh = own.apply(plan);
+            return fresh.concern() == shared.concern() ? fresh.plus(shared) : fresh;
         };
     }
 
     /** New rules of this watcher's concern, the same that it evaluates itself. */
-    public final Rules newRulesFor(WatchPlan plan) {
+    public final ProfileRules newRulesFor(WatchPlan plan) {
         return rules.apply(plan);
     }
 
@@ -233,7 +234,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     }
 
     private Optional<WatchedCluster> add(WatchPlan plan) {
-        Rules fresh = rules.apply(plan);
+        ProfileRules fresh = rules.apply(plan);
         if (plan.concerns().contains(fresh.concern())) {
             ConcernJudge judge = new ConcernJudge(plan, fresh, barrier.forCluster(plan.watched()));
             WatchedCluster watched = listen(plan, judge);

@@ -6,6 +6,9 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.watcher.rule.ConcernRule;
+import io.quorumwatch.watcher.rule.Rule;
+import io.quorumwatch.watcher.rule.RuleSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -15,37 +18,35 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one set of rules behind an {@link ErrorBarrier}. Rules that have missed a member's latest reading, the latest event or a change of
- * the plan are not assessed: they would report on outdated evidence.
+ * the plan are not evaluated: they would report on outdated evidence.
  */
-final class GuardedRules implements Rules {
+final class GuardedRules implements ConcernRule {
 
-    private final Rules rules;
+    private final ConcernRule rules;
     private final Concern concern;
     private final String name;
+    private final boolean replaceable;
     private final ErrorBarrier barrier;
     private final Runnable onIncomplete;
     private final Set<String> missedMembers = new HashSet<>(0);
     private boolean missedEvent;
     private @Nullable Runnable missedChange;
 
-    private GuardedRules(Rules rules, Concern concern, ErrorBarrier barrier, Runnable onIncomplete) {
+    private GuardedRules(ConcernRule rules, ProfileRules all, ErrorBarrier barrier, Runnable onIncomplete) {
         this.rules = rules;
-        this.concern = concern;
         this.barrier = barrier;
         this.onIncomplete = onIncomplete;
-        String type = rules instanceof FailedRules failed
-                ? failed.name()
-                : rules.getClass().getName();
-        // The built-in watchers share one class, so only the concern tells them apart.
-        name = type.startsWith("io.quorumwatch.watcher.") ? type + " (" + concern.word() + ")" : type;
+        concern = all.concern();
+        name = rules.name();
+        replaceable = all.hasYamlRules() && !(rules instanceof ThresholdRules);
     }
 
-    /** Guards each class of the rules separately. {@code onIncomplete} is called during an assessment that may lack findings. */
-    static Rules of(Rules rules, ErrorBarrier barrier, Runnable onIncomplete) {
-        Concern concern = rules.concern();
-        return rules instanceof ProfileRules parts
-                ? parts.map(part -> new GuardedRules(part, concern, barrier, onIncomplete))
-                : new GuardedRules(rules, concern, barrier, onIncomplete);
+    /** Guards each part separately. {@code onIncomplete} is called during an evaluation that may lack findings. */
+    static RuleSet of(ProfileRules all, ErrorBarrier barrier, Runnable onIncomplete) {
+        return new RuleSet(all.concern())
+                .onEachScrape(all.parts().stream()
+                        .map(part -> new GuardedRules(part, all, barrier, onIncomplete))
+                        .toArray(Rule[]::new));
     }
 
     @Override
@@ -54,8 +55,8 @@ final class GuardedRules implements Rules {
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
-        if (barrier.attempt(name, () -> rules.read(view, reading))) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
+        if (barrier.attempt(name, () -> rules.onScrape(view, member, reading))) {
             missedMembers.remove(reading.member());
             missedEvent = false;
         } else {
@@ -64,59 +65,63 @@ final class GuardedRules implements Rules {
     }
 
     @Override
-    public boolean hearsEvents() {
-        return barrier.call(name, rules::hearsEvents, () -> true);
+    public boolean readsLogEvents() {
+        return barrier.call(name, rules::readsLogEvents, () -> true);
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
-        missedEvent = !barrier.attempt(name, () -> rules.hear(view, event));
+    public void onLogEvent(ClusterView view, LogEvent event) {
+        missedEvent = !barrier.attempt(name, () -> rules.onLogEvent(view, event));
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
-        barrier.run(name, () -> rules.resume(before, now));
+    public void restore(Verdict before, Instant now) {
+        barrier.run(name, () -> rules.restore(before, now));
     }
 
     @Override
-    public Duration timeToShow(Verdict fired) {
-        return barrier.call(name, () -> Objects.requireNonNull(rules.timeToShow(fired)), () -> Duration.ZERO);
+    public Duration timeToDetect(Verdict fired) {
+        return barrier.call(name, () -> Objects.requireNonNull(rules.timeToDetect(fired)), () -> Duration.ZERO);
     }
 
     @Override
-    public void change(WatchPlan plan, Set<String> members) {
+    public void onPlanChange(WatchPlan plan, Set<String> members) {
         missedMembers.retainAll(members);
-        Runnable change = () -> rules.change(plan, members);
+        Runnable change = () -> rules.onPlanChange(plan, members);
         missedChange = barrier.attempt(name, change) ? null : change;
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
-        assessIfCurrent(() -> rules.assess(now, view, findings));
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
+        evaluateIfCurrent(() -> rules.evaluate(now, view, output(view, findings)));
     }
 
     @Override
-    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
-        assessIfCurrent(() -> rules.assessScrape(now, view, scraped, findings));
+    public void evaluateScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        evaluateIfCurrent(() -> rules.evaluateScrape(now, view, scraped, output(view, findings)));
     }
 
     @Override
-    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
-        assessIfCurrent(() -> rules.assessHeartbeat(now, view, findings));
+    public void refreshFigures(Instant now, ClusterView view, Findings findings) {
+        evaluateIfCurrent(() -> rules.refreshFigures(now, view, output(view, findings)));
     }
 
-    private void assessIfCurrent(Runnable assessment) {
+    private Findings output(ClusterView view, Findings findings) {
+        return replaceable ? new UnlessReplaced(view.plan().catalogue(), findings) : findings;
+    }
+
+    private void evaluateIfCurrent(Runnable evaluation) {
         if (missedChange != null && barrier.attempt(name, missedChange)) {
             missedChange = null;
         }
-        if (missedChange != null || missedEvent || !missedMembers.isEmpty() || !barrier.attempt(name, assessment)) {
+        if (missedChange != null || missedEvent || !missedMembers.isEmpty() || !barrier.attempt(name, evaluation)) {
             onIncomplete.run();
         }
     }
 
     @Override
-    public long figuresMoved() {
-        return barrier.call(name, rules::figuresMoved, () -> 0L);
+    public long figureChanges() {
+        return barrier.call(name, rules::figureChanges, () -> 0L);
     }
 
     @Override

@@ -13,6 +13,7 @@ import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.ThresholdRule.Comparison;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Evaluates the declarative rules of one concern for one cluster. */
-final class ThresholdRules implements Rules {
+final class ThresholdRules implements ConcernRule {
 
     private record Enabled(ConditionSpec condition, ThresholdRule rule, double threshold, boolean readsMetrics) {}
 
@@ -91,26 +92,26 @@ final class ThresholdRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan changed, Set<String> members) {
+    public void onPlanChange(WatchPlan changed, Set<String> members) {
         plan = changed;
         rules = enabled(changed, concern);
         inputs.keySet().retainAll(members);
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
-        if (reading.seen() && view.member(reading.member()) != null) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
+        if (reading.seen()) {
             inputsOf(reading.member()).add(reading);
         }
     }
 
     @Override
-    public boolean hearsEvents() {
+    public boolean readsLogEvents() {
         return countsEvents || !logged.isEmpty();
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
+    public void onLogEvent(ClusterView view, LogEvent event) {
         inputsOf(event.member()).add(event);
         if (logged.contains(event.name())) {
             inputsOf(event.member()).lastFields.put(event.name(), event.fields());
@@ -122,7 +123,7 @@ final class ThresholdRules implements Rules {
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         ConditionSpec condition = plan.condition(before.condition());
         String member = before.subject() != null ? before.subject() : before.text(Figures.LEADER);
         if (condition != null && member != null && before.firing()) {
@@ -131,7 +132,7 @@ final class ThresholdRules implements Rules {
     }
 
     @Override
-    public Duration timeToShow(Verdict fired) {
+    public Duration timeToDetect(Verdict fired) {
         ThresholdRule rule = plan.catalogue().rule(fired.condition());
         if (rule == null) {
             return Duration.ZERO;
@@ -156,19 +157,19 @@ final class ThresholdRules implements Rules {
     }
 
     @Override
-    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+    public void refreshFigures(Instant now, ClusterView view, Findings findings) {}
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
-        assess(now, view, view.members(), findings);
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
+        evaluate(now, view, view.members(), findings);
     }
 
     @Override
-    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
-        assess(now, view, List.of(scraped), findings);
+    public void evaluateScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+        evaluate(now, view, List.of(scraped), findings);
     }
 
-    private void assess(Instant now, ClusterView view, Collection<MemberView> members, Findings findings) {
+    private void evaluate(Instant now, ClusterView view, Collection<MemberView> members, Findings findings) {
         for (Enabled each : rules) {
             if (each.rule().leaderOnly()) {
                 evaluateLeader(each, now, view, findings);

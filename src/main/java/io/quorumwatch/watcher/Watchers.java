@@ -3,7 +3,7 @@ package io.quorumwatch.watcher;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.judge.ProfileRules;
 import io.quorumwatch.state.ClusterStateTracker;
 import io.quorumwatch.time.AgentClock;
 import io.quorumwatch.time.SystemClock;
@@ -13,6 +13,7 @@ import io.quorumwatch.watcher.leader.LeaderWatcher;
 import io.quorumwatch.watcher.member.MemberWatcher;
 import io.quorumwatch.watcher.raft.RaftLagWatcher;
 import io.quorumwatch.watcher.round.RoundFinalityTimer;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -37,7 +38,9 @@ public final class Watchers {
      * @param crossCluster evaluates what several clusters share
      */
     public Watchers(
-            AgentClock clock, List<Function<WatchPlan, Rules>> profileConcerns, CrossClusterEvaluator crossCluster) {
+            AgentClock clock,
+            List<Function<WatchPlan, ConcernRule>> profileConcerns,
+            CrossClusterEvaluator crossCluster) {
         tracker = new ClusterStateTracker(clock);
         concerns = perConcern(clock, profileConcerns);
         concerns.forEach(ConcernWatcher::useSharedState);
@@ -45,7 +48,8 @@ public final class Watchers {
         self = new SelfWatcher(clock);
     }
 
-    private static List<ConcernWatcher> perConcern(AgentClock clock, List<Function<WatchPlan, Rules>> profileConcerns) {
+    private static List<ConcernWatcher> perConcern(
+            AgentClock clock, List<Function<WatchPlan, ConcernRule>> profileConcerns) {
         List<ConcernWatcher> watchers = new ArrayList<>(List.of(
                 new LeaderWatcher(clock, List.of()),
                 new BondWatcher(clock, List.of()),
@@ -58,7 +62,7 @@ public final class Watchers {
     }
 
     /** New rules for every concern in which the plan enables a condition. */
-    public static List<Rules> rulesFor(WatchPlan plan, List<Function<WatchPlan, Rules>> profileConcerns) {
+    public static List<ProfileRules> rulesFor(WatchPlan plan, List<Function<WatchPlan, ConcernRule>> profileConcerns) {
         // These watchers are never deployed, so they never read the clock.
         return perConcern(new SystemClock(), profileConcerns).stream()
                 .map(watcher -> watcher.newRulesFor(plan))

@@ -1,7 +1,7 @@
 package io.quorumwatch.catalogue;
 
 import io.quorumwatch.config.ThresholdOverride;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +13,7 @@ public final class TestCatalogues {
     private TestCatalogues() {}
 
     /** The built-in conditions with these settings and one class of Java rules. */
-    public static Catalogue withJavaRules(Map<String, ThresholdOverride> settings, Class<? extends Rules> rules) {
+    public static Catalogue withJavaRules(Map<String, ThresholdOverride> settings, Class<? extends ConcernRule> rules) {
         Catalogue.Traits traits = new Catalogue.Traits(
                 Terminology.DEFAULT, Set.of(), Map.of(), List.of(rules.getName()), List.of(), null);
         return new Catalogue(

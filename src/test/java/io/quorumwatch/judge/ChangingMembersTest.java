@@ -16,6 +16,7 @@ import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.watcher.member.MemberWatcher;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -136,7 +137,8 @@ class ChangingMembersTest {
         return WatchPlan.of(TestClusters.of("mix", "zipnet", Map.of(), members), Set.of("committee"), Map.of());
     }
 
-    private static List<Verdict> afterItHasGrown(Function<WatchPlan, Rules> rules, Consumer<ConcernJudge> happens) {
+    private static List<Verdict> afterItHasGrown(
+            Function<WatchPlan, ConcernRule> rules, Consumer<ConcernJudge> happens) {
         WatchPlan three = committee("m1", "m2", "m3");
         ConcernJudge grown = new ConcernJudge(three, rules.apply(three));
         List<Verdict> atOnce = grown.change(committee("m1", "m2", "m3", "m4"), BEGIN);

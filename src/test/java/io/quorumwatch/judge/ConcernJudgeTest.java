@@ -90,7 +90,7 @@ class ConcernJudgeTest {
         escalations.hear(new LogEvent("kv", "m1", "committee", BEGIN, BEGIN, EventKind.DUPLICATE_CLIENT, Map.of(), ""));
         assertThat(escalations.judge(BEGIN)).singleElement().matches(Verdict::firing);
 
-        escalations.startOver(new EscalationRules(zipnet), BEGIN.plusSeconds(60));
+        escalations.startOver(new ProfileRules(List.of(new EscalationRules(zipnet))), BEGIN.plusSeconds(60));
 
         assertThat(escalations.heartbeat(BEGIN.plusSeconds(120)))
                 .singleElement()
@@ -103,7 +103,7 @@ class ConcernJudgeTest {
         ConcernJudge members = new ConcernJudge(zipnet, new BaselineRules(zipnet));
         assertThat(computes(members, 0, 400)).endsWith(VerdictState.FIRING);
 
-        members.startOver(new BaselineRules(zipnet), BEGIN.minusSeconds(3600));
+        members.startOver(new ProfileRules(List.of(new BaselineRules(zipnet))), BEGIN.minusSeconds(3600));
 
         assertThat(computes(members, -3600, 70)).containsExactly(VerdictState.UNKNOWN, VerdictState.FIRING);
     }

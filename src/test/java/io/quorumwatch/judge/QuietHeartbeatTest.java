@@ -20,7 +20,7 @@ class QuietHeartbeatTest {
     private int fullAssessments;
     private boolean holds;
 
-    /** Rules that leave {@link Rules#assessHeartbeat} alone, as those of an earlier release do. */
+    /** Rules that leave {@link Rules#assessHeartbeat} alone. */
     private class Plain implements Rules {
 
         @Override
@@ -47,7 +47,7 @@ class QuietHeartbeatTest {
     /** Counts the full assessments in 24 heartbeats, after the evaluator has seen every member. */
     private int assessmentsInTwoMinutes(Rules rules) {
         ConcernEvaluator evaluator =
-                new ConcernEvaluator(new ConcernJudge(cluster.state().plan(), rules), 0, updates::add);
+                new ConcernEvaluator(new ConcernJudge(cluster.state().plan(), new UserRules(rules)), 0, updates::add);
         cluster.onState(state -> evaluator.accept(state, cluster.now(), 0)).passes(5);
         evaluator.heartbeat(cluster.now());
         fullAssessments = 0;

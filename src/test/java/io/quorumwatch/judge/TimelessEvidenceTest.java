@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,14 +44,14 @@ class TimelessEvidenceTest {
                 .containsExactly(expected);
     }
 
-    private record AlwaysTrue(ConditionSpec condition) implements Rules {
+    private record AlwaysTrue(ConditionSpec condition) implements ConcernRule {
         @Override
         public Concern concern() {
             return condition.concern();
         }
 
         @Override
-        public void assess(Instant now, ClusterView view, Findings findings) {
+        public void evaluate(Instant now, ClusterView view, Findings findings) {
             ((SpecFindings) findings).reportTrue(condition, null, START, Severity.CRITICAL, Map::of);
         }
     }

@@ -5,7 +5,7 @@ import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.Terminology;
 import io.quorumwatch.catalogue.Topology;
-import io.quorumwatch.judge.ProfileRules;
+import io.quorumwatch.judge.JavaRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -82,7 +82,7 @@ final class TraitsParser {
     }
 
     private static String rulesClass(ProfileNode name) {
-        if (!ProfileRules.isRulesClass(name.text())) {
+        if (!JavaRules.isRulesClass(name.text())) {
             throw name.invalid(
                     "a public class that implements Rules and has a public constructor that takes a WatchPlan");
         }

@@ -16,8 +16,8 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.state.Membership;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates etcd's CORRUPT and NOSPACE alarms. Either makes the whole cluster reject writes until it is disarmed. */
-public final class AlarmRules implements Rules {
+public final class AlarmRules implements ConcernRule {
 
     private static final String WRITES_WHEN_FULL = "writes_when_full";
 
@@ -47,7 +47,7 @@ public final class AlarmRules implements Rules {
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         double writes = before.number(WRITES_WHEN_FULL);
         if (DATABASE_FULL.isOf(before) && before.subject() != null && !Double.isNaN(writes)) {
             fullDatabases.resume(before.subject(), writes);
@@ -55,23 +55,22 @@ public final class AlarmRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan plan, Set<String> members) {
+    public void onPlanChange(WatchPlan plan, Set<String> members) {
         fullDatabases.retain(members);
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
-        MemberView member = view.member(reading.member());
-        if (member != null && reading.seen()) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
+        if (reading.seen()) {
             fullDatabases.read(member, reading, readings);
         }
     }
 
     @Override
-    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+    public void refreshFigures(Instant now, ClusterView view, Findings findings) {}
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         List<Alarm> corrupt = armed(AlarmType.CORRUPT, now, view);
         List<Alarm> noSpace = armed(AlarmType.NO_SPACE, now, view);
         Alarm unattributed = unattributed(noSpace, view);

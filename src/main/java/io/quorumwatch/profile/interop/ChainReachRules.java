@@ -6,7 +6,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /** Evaluates {@code chain-unreachable}. A chain's only node is left to {@code messages-unread}, because its restart can take minutes. */
-public final class ChainReachRules implements Rules {
+public final class ChainReachRules implements ConcernRule {
 
     private static final String CHAIN = "chain-id";
 
@@ -30,7 +30,7 @@ public final class ChainReachRules implements Rules {
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         for (MemberView member : view.members()) {
             double chain = member.signals().get(CHAIN);
             List<MemberView> nodes = view.members().stream()

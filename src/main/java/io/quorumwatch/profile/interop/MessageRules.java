@@ -10,13 +10,13 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.judge.SignalPart;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.List;
 
 /** The message conditions for which a missing input has a meaning of its own. The others are rules in the profile. */
-public final class MessageRules implements Rules {
+public final class MessageRules implements ConcernRule {
 
     private static final List<SignalPart> INVALID = List.of(
             new SignalPart(Condition.MESSAGE_INVALID, Signal.MESSAGES_INVALID),
@@ -51,7 +51,7 @@ public final class MessageRules implements Rules {
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         WatchPlan plan = view.plan();
         for (MemberView member : view.members()) {
             // A chain goes on while the node is gone that tells of it, and so does what is wrong with it.

@@ -8,13 +8,13 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
 /** Compares CPU, memory and traffic with the baseline that zipnet documents for each role. */
-public final class BaselineRules implements Rules {
+public final class BaselineRules implements ConcernRule {
 
     private final ResourcePart resources;
     private final TrafficPart traffic;
@@ -30,13 +30,13 @@ public final class BaselineRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan plan, Set<String> members) {
+    public void onPlanChange(WatchPlan plan, Set<String> members) {
         resources.change(members);
         traffic.change(plan, members);
     }
 
     @Override
-    public Duration timeToShow(Verdict fired) {
+    public Duration timeToDetect(Verdict fired) {
         if (Condition.RESOURCES_OUTSIDE_BASELINE.isOf(fired)) {
             return ResourcePart.WINDOW;
         }
@@ -44,13 +44,13 @@ public final class BaselineRules implements Rules {
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         resources.read(reading);
         traffic.read(reading);
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         for (MemberView member : view.members()) {
             if (member.hasPage()) {
                 resources.assess(now, member, findings);

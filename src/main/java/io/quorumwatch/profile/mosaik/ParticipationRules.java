@@ -12,9 +12,9 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
-import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +23,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Compares the participants of the latest rounds with those of the last hour, and with the registered clients. */
-public final class ParticipationRules implements Rules {
+public final class ParticipationRules implements ConcernRule {
 
     private static final String BASELINE = "baseline_participants";
 
@@ -58,20 +58,19 @@ public final class ParticipationRules implements Rules {
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
-        ObservedMember member = view.state().member(reading.member());
-        if (member != null && reading.seen() && member.increase(Signal.ROUNDS_FINALIZED) > 0) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
+        if (reading.seen() && member.observed().increase(Signal.ROUNDS_FINALIZED) > 0) {
             unloggedRounds.merge(member.name(), 1, Integer::sum);
         }
     }
 
     @Override
-    public boolean hearsEvents() {
+    public boolean readsLogEvents() {
         return true;
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
+    public void onLogEvent(ClusterView view, LogEvent event) {
         if (event.kind() == EventKind.LOG_LOST) {
             followed.remove(event.member());
         } else if (view.plan().inCommittee(event.member())) {
@@ -85,7 +84,7 @@ public final class ParticipationRules implements Rules {
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         if (condition.isOf(before) && before.firing() && before.evidence().containsKey(BASELINE)) {
             restoredBaseline = before.number(BASELINE);
             restoredUntil = before.since().plus(ParticipationHistory.WINDOW.dividedBy(2));
@@ -93,13 +92,13 @@ public final class ParticipationRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan plan, Set<String> members) {
+    public void onPlanChange(WatchPlan plan, Set<String> members) {
         followed.retainAll(members);
         unloggedRounds.keySet().retainAll(members);
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         double recent = history.recent();
         boolean outdated = unloggedRounds.values().stream().anyMatch(rounds -> rounds > MAX_UNLOGGED);
         if (followed.isEmpty() || outdated || Double.isNaN(recent)) {

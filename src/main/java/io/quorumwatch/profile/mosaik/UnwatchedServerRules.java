@@ -6,12 +6,12 @@ import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.Map;
 
 /** Evaluates {@code server-unwatched}: the committee has more servers than the agent's configuration. */
-public final class UnwatchedServerRules implements Rules {
+public final class UnwatchedServerRules implements ConcernRule {
 
     public static final String CONDITION = "server-unwatched";
 
@@ -27,7 +27,7 @@ public final class UnwatchedServerRules implements Rules {
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         int configured = view.plan().terms().committeeSize();
         int servers = CommitteeSize.reported(view, now).orElse(configured);
         UnknownReason blind = view.blind(now);

@@ -12,9 +12,9 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.profile.netsy.ReplicaHistory.Gap;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates {@code replica-data-gap}. A gap keeps firing, also across agent restarts, until the node has loaded its data again. */
-public final class ReplicaGapRules implements Rules {
+public final class ReplicaGapRules implements ConcernRule {
 
     private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
     private static final String FIRST = "first_missing_revision";
@@ -43,17 +43,17 @@ public final class ReplicaGapRules implements Rules {
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         history(reading.member()).add(reading);
     }
 
     @Override
-    public boolean hearsEvents() {
+    public boolean readsLogEvents() {
         return true;
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
+    public void onLogEvent(ClusterView view, LogEvent event) {
         if (event.name().equals("primary-activated")) {
             takeover = event;
         }
@@ -61,7 +61,7 @@ public final class ReplicaGapRules implements Rules {
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         String member = before.subject();
         if (condition.isOf(before) && member != null && before.evidence().containsKey(FIRST)) {
             history(member)
@@ -74,12 +74,12 @@ public final class ReplicaGapRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan plan, Set<String> members) {
+    public void onPlanChange(WatchPlan plan, Set<String> members) {
         histories.keySet().retainAll(members);
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         for (MemberView member : view.members()) {
             ReplicaHistory history = history(member.name());
             Gap gap = history.gap();

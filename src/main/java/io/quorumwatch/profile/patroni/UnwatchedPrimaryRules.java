@@ -7,13 +7,13 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.state.UnconfiguredPrimary;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.Map;
 
 /** Evaluates {@code primary-unwatched}: the replicas stream from a primary that the agent's configuration lacks. */
-public final class UnwatchedPrimaryRules implements Rules {
+public final class UnwatchedPrimaryRules implements ConcernRule {
 
     private final ConditionSpec condition;
 
@@ -27,7 +27,7 @@ public final class UnwatchedPrimaryRules implements Rules {
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         UnconfiguredPrimary primary = new UnconfiguredPrimary(view.state(), now);
         UnknownReason blind = view.blind(now);
         if (primary.isProven()) {

@@ -8,7 +8,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Decides whether the chain serves: it does if its main node is healthy, or any node if no main node is watched. */
-public final class AvailabilityRules implements Rules {
+public final class AvailabilityRules implements ConcernRule {
 
     private WatchPlan plan;
 
@@ -31,12 +31,12 @@ public final class AvailabilityRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan changed, Set<String> members) {
+    public void onPlanChange(WatchPlan changed, Set<String> members) {
         plan = changed;
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         ConditionSpec condition = plan.catalogue().require("chain-unavailable");
         if (plan.timing(condition) == null) {
             return;

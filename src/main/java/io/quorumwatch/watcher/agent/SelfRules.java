@@ -11,8 +11,8 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.PauseDetector;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -21,7 +21,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** What the agent must say about itself: that it was paused, and what it could not do for itself. */
-public final class SelfRules implements Rules {
+public final class SelfRules implements ConcernRule {
 
     private static final Set<Condition> ATTEMPTS = EnumSet.of(
             CONFIG_RELOAD_FAILED,
@@ -56,7 +56,7 @@ public final class SelfRules implements Rules {
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         Supplier<Map<String, Object>> pause = () -> new Evidence()
                 .with("kind", doubt.reason())
                 .number("lost_ms", doubt.lostMillis())

@@ -10,9 +10,9 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.state.TurnedAway;
 import io.quorumwatch.state.picture.Presence;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * refuses is seen to be down, and a member that its own peers have lost too is really in trouble: neither makes the watcher blind.
  * Where such members were a majority, the quorum counts as lost; so one of the two always calls somebody.
  */
-public final class WatcherRules implements Rules {
+public final class WatcherRules implements ConcernRule {
 
     @Override
     public Concern concern() {
@@ -32,13 +32,13 @@ public final class WatcherRules implements Rules {
 
     /** Every scrape succeeds in a steady cluster. */
     @Override
-    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
+    public void evaluateScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {}
 
     @Override
-    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {}
+    public void refreshFigures(Instant now, ClusterView view, Findings findings) {}
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         int unseen = 0;
         for (MemberView member : view.members()) {
             unseen += isUnseen(member, now) ? 1 : 0;

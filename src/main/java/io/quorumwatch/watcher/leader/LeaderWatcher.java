@@ -5,7 +5,6 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
 import io.quorumwatch.judge.ProfileRules;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.AgentClock;
@@ -25,7 +24,7 @@ public final class LeaderWatcher extends ConcernWatcher {
     }
 
     /** Creates the rules for one cluster. */
-    public static Rules rules(WatchPlan plan) {
+    public static RuleSet rules(WatchPlan plan) {
         StartUpHistory startUp = new StartUpHistory();
         return new RuleSet(Concern.LEADER, startUp)
                 .onChange(

@@ -251,7 +251,12 @@ final class CrashLoop implements MemberRule {
     }
 
     @Override
-    public void onLogEvent(LogEvent event) {
+    public boolean readsLogEvents() {
+        return true;
+    }
+
+    @Override
+    public void onLogEvent(ClusterView view, LogEvent event) {
         var unused = history(event.member()).accept(event);
     }
 

@@ -72,7 +72,12 @@ final class MemberBooting implements ScrapedMemberRule {
     }
 
     @Override
-    public void onLogEvent(LogEvent event) {
+    public boolean readsLogEvents() {
+        return true;
+    }
+
+    @Override
+    public void onLogEvent(ClusterView view, LogEvent event) {
         if (event.kind() == EventKind.NODE_UP) {
             takesPartSince.remove(event.member());
         } else if (event.kind().showsPart()) {

@@ -6,7 +6,6 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
 import io.quorumwatch.judge.ProfileRules;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.AgentClock;
@@ -26,9 +25,8 @@ public final class MemberWatcher extends ConcernWatcher {
     }
 
     /** Creates the rules for one cluster. */
-    public static Rules rules() {
+    public static RuleSet rules() {
         return new RuleSet(Concern.MEMBER)
-                .withLogEvents()
                 .onEachScrape(
                         new CrashLoop(), // it keeps restarting
                         new MemberDown(), // its scrapes fail

@@ -6,7 +6,6 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ConcernWatcher;
 import io.quorumwatch.judge.ProfileRules;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.time.AgentClock;
@@ -27,9 +26,9 @@ public final class RoundFinalityTimer extends ConcernWatcher {
     }
 
     /** Creates the rules for one cluster. */
-    public static Rules rules(WatchPlan plan) {
+    public static RuleSet rules(WatchPlan plan) {
         RoundHistory rounds = new RoundHistory(plan);
-        RuleSet rules = new RuleSet(Concern.ROUND, rounds).withLogEvents();
+        RuleSet rules = new RuleSet(Concern.ROUND, rounds);
         if (!plan.terms().expectsRounds()) {
             return rules;
         }

@@ -175,7 +175,12 @@ final class RoundHistory implements History {
     }
 
     @Override
-    public void onLogEvent(LogEvent event) {
+    public boolean readsLogEvents() {
+        return true;
+    }
+
+    @Override
+    public void onLogEvent(ClusterView view, LogEvent event) {
         if (!plan.inCommittee(event.member())) {
             return;
         }

@@ -23,8 +23,13 @@ public interface History {
     /** Receives each scrape of a covered member, also a failed one. The view already includes it. */
     default void onScrape(ClusterView view, MemberView member, MemberReading reading) {}
 
-    /** Receives each log event, if the watcher {@linkplain RuleSet#withLogEvents asks for them}. It may be older than the last scrape. */
-    default void onLogEvent(LogEvent event) {}
+    /** Whether {@link #onLogEvent} is to be called. */
+    default boolean readsLogEvents() {
+        return false;
+    }
+
+    /** Receives each log event, in the order of its member's log. It may be older than the last scrape. */
+    default void onLogEvent(ClusterView view, LogEvent event) {}
 
     /** Continues with a plan that has other members or pending periods, and forgets all members but these. */
     default void onPlanChange(WatchPlan changed, Set<String> members) {}

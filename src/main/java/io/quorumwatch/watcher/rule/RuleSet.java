@@ -8,7 +8,6 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,19 +17,18 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The rules of one watcher for one cluster. It calls the hooks of histories and rules in the order in which they were added.
+ * Several rules of one concern for one cluster, which act as one. It calls the hooks of histories and rules in the order in which they were added.
  *
  * <p>Every rule is evaluated after each scrape while the cluster changes or one of the conditions is true, at each deadline, and at least once
  * a minute. The method that adds a rule says how often it also runs while the cluster is {@linkplain ClusterState#isSteady steady}.
  */
-public final class RuleSet implements Rules {
+public final class RuleSet implements ConcernRule {
 
     private final Concern concern;
     private final List<History> histories = new ArrayList<>();
     private final List<Rule> rules = new ArrayList<>();
     private final List<Rule> perScrape = new ArrayList<>();
     private final List<Rule> continuous = new ArrayList<>();
-    private boolean logEvents;
 
     /** Starts a set without rules, with the histories that its rules will share. */
     public RuleSet(Concern concern, History... shared) {
@@ -57,26 +55,26 @@ public final class RuleSet implements Rules {
         return onChange(added);
     }
 
-    /** Also passes on the events of the members' logs. */
-    public RuleSet withLogEvents() {
-        logEvents = true;
-        return this;
-    }
-
     @Override
     public Concern concern() {
         return concern;
     }
 
+    /** The watchers share this class, so only the concern tells them apart. */
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public String name() {
+        return ConcernRule.super.name() + " (" + concern.word() + ")";
+    }
+
+    @Override
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         for (Rule rule : rules) {
             rule.evaluate(now, view, findings);
         }
     }
 
     @Override
-    public void assessScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
+    public void evaluateScrape(Instant now, ClusterView view, MemberView scraped, Findings findings) {
         for (Rule rule : perScrape) {
             if (rule.covers(scraped)) {
                 rule.evaluateScrape(now, view, scraped, findings);
@@ -88,17 +86,13 @@ public final class RuleSet implements Rules {
     }
 
     @Override
-    public void assessHeartbeat(Instant now, ClusterView view, Findings findings) {
+    public void refreshFigures(Instant now, ClusterView view, Findings findings) {
         rules.forEach(rule -> rule.refreshFigures(now, view, findings));
         continuous.forEach(rule -> rule.evaluate(now, view, findings));
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
-        MemberView member = view.member(reading.member());
-        if (member == null) {
-            return;
-        }
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         for (History history : histories) {
             if (history.covers(member)) {
                 history.onScrape(view, member, reading);
@@ -107,27 +101,31 @@ public final class RuleSet implements Rules {
     }
 
     @Override
-    public boolean hearsEvents() {
-        return logEvents;
+    public boolean readsLogEvents() {
+        return histories.stream().anyMatch(History::readsLogEvents);
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
-        histories.forEach(history -> history.onLogEvent(event));
+    public void onLogEvent(ClusterView view, LogEvent event) {
+        for (History history : histories) {
+            if (history.readsLogEvents()) {
+                history.onLogEvent(view, event);
+            }
+        }
     }
 
     @Override
-    public void change(WatchPlan plan, Set<String> members) {
+    public void onPlanChange(WatchPlan plan, Set<String> members) {
         histories.forEach(history -> history.onPlanChange(plan, members));
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         histories.forEach(history -> history.restore(before, now));
     }
 
     @Override
-    public Duration timeToShow(Verdict fired) {
+    public Duration timeToDetect(Verdict fired) {
         return rules.stream()
                 .map(rule -> rule.timeToDetect(fired))
                 .max(Duration::compareTo)
@@ -135,7 +133,7 @@ public final class RuleSet implements Rules {
     }
 
     @Override
-    public long figuresMoved() {
+    public long figureChanges() {
         long changes = 0;
         for (History history : histories) {
             changes += history.figureChanges();

@@ -13,7 +13,7 @@ import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthState;
 import io.quorumwatch.judge.ConcernEvaluator;
 import io.quorumwatch.judge.ConcernJudge;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.judge.ProfileRules;
 import io.quorumwatch.measure.EtcdGateway;
 import io.quorumwatch.measure.EtcdPage;
 import io.quorumwatch.profile.Profiles;
@@ -28,6 +28,7 @@ import io.quorumwatch.time.OnContext;
 import io.quorumwatch.time.Timers;
 import io.quorumwatch.time.VirtualTime;
 import io.quorumwatch.watcher.Watchers;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -37,6 +38,7 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -215,14 +217,20 @@ class WorkCountVertxTest {
         assertThat(aggregation.accept(update, time.wall())).isNotNull();
     }
 
-    private Rules counting(Rules rules) {
-        return (Rules) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Rules.class}, (proxy, method, arguments) -> {
-                    if (method.getName().startsWith("assess")) {
-                        count(method.getName().equals("assess") ? "full evaluations" : "partial evaluations");
+    /** Every part of a concern is evaluated equally often, so only the first is counted. */
+    private ProfileRules counting(ProfileRules rules) {
+        List<ConcernRule> parts = new ArrayList<>(rules.parts());
+        ConcernRule first = parts.get(0);
+        parts.set(0, (ConcernRule) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ConcernRule.class}, (proxy, method, arguments) -> {
+                    switch (method.getName()) {
+                        case "evaluate" -> count("full evaluations");
+                        case "evaluateScrape", "refreshFigures" -> count("partial evaluations");
+                        default -> {}
                     }
-                    return method.invoke(rules, arguments);
-                });
+                    return method.invoke(first, arguments);
+                }));
+        return new ProfileRules(parts);
     }
 
     private void count(String work) {

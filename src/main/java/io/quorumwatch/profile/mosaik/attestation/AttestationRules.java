@@ -7,13 +7,14 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.Set;
 
 /** Whether tickets expire soon, and whether members are refused. */
-public final class AttestationRules implements Rules {
+public final class AttestationRules implements ConcernRule {
 
     private final ExpiryPart expiry;
     private final RefusalPart refusal;
@@ -24,12 +25,12 @@ public final class AttestationRules implements Rules {
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         refusal.resume(before, now);
     }
 
     @Override
-    public void change(WatchPlan changed, Set<String> members) {
+    public void onPlanChange(WatchPlan changed, Set<String> members) {
         refusal.change(changed, members);
     }
 
@@ -39,22 +40,22 @@ public final class AttestationRules implements Rules {
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         refusal.read(view, reading);
     }
 
     @Override
-    public boolean hearsEvents() {
+    public boolean readsLogEvents() {
         return true;
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
+    public void onLogEvent(ClusterView view, LogEvent event) {
         refusal.hear(view, event);
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         expiry.assess(now, view, findings);
         refusal.assess(now, view, findings);
     }

@@ -12,13 +12,14 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 
 /** Whether the registries are complete, the catalogue is as usual, and every member finds its peers. */
-public final class DiscoveryRules implements Rules {
+public final class DiscoveryRules implements ConcernRule {
 
     private final RegistryPart clients;
     private final RegistryPart servers;
@@ -36,7 +37,7 @@ public final class DiscoveryRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan changed, Set<String> members) {
+    public void onPlanChange(WatchPlan changed, Set<String> members) {
         servers.expect(changed.terms().committeeSize());
         bootstrap.change(members);
     }
@@ -47,33 +48,33 @@ public final class DiscoveryRules implements Rules {
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         catalog.resume(before);
     }
 
     @Override
-    public Duration timeToShow(Verdict fired) {
+    public Duration timeToDetect(Verdict fired) {
         return DISCOVERY_SLOW.isOf(fired) ? BootstrapPart.PATIENCE : Duration.ZERO;
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         catalog.read(view, reading);
         bootstrap.read(view, reading);
     }
 
     @Override
-    public boolean hearsEvents() {
+    public boolean readsLogEvents() {
         return true;
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
+    public void onLogEvent(ClusterView view, LogEvent event) {
         bootstrap.hear(event);
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         clients.assess(now, view, findings);
         servers.assess(now, view, findings);
         catalog.assess(now, view, findings);

@@ -12,8 +12,8 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.Rules;
 import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** Whether a member's log has said something within the last half hour that must be handed on. */
-public final class EscalationRules implements Rules {
+public final class EscalationRules implements ConcernRule {
 
     private int committeeSize;
     private final ServerCounts serverCounts = new ServerCounts();
@@ -33,7 +33,7 @@ public final class EscalationRules implements Rules {
     }
 
     @Override
-    public void resume(Verdict before, Instant now) {
+    public void restore(Verdict before, Instant now) {
         Suspicion left = Suspicion.leftIn(before, now);
         if (left != null && before.subject() != null && !left.isOnlyOfServers(committeeSize)) {
             suspicions.put(before.subject(), left);
@@ -41,7 +41,7 @@ public final class EscalationRules implements Rules {
     }
 
     @Override
-    public void change(WatchPlan changed, Set<String> members) {
+    public void onPlanChange(WatchPlan changed, Set<String> members) {
         committeeSize = changed.terms().committeeSize();
         followed.retainAll(members);
         suspicions.keySet().retainAll(members);
@@ -55,12 +55,12 @@ public final class EscalationRules implements Rules {
     }
 
     @Override
-    public boolean hearsEvents() {
+    public boolean readsLogEvents() {
         return true;
     }
 
     @Override
-    public void hear(ClusterView view, LogEvent event) {
+    public void onLogEvent(ClusterView view, LogEvent event) {
         if (event.kind() == EventKind.LOG_LOST) {
             followed.remove(event.member());
             return;
@@ -74,7 +74,7 @@ public final class EscalationRules implements Rules {
     }
 
     @Override
-    public void read(ClusterView view, MemberReading reading) {
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         serverCounts.read(view, reading.answeredAt());
     }
 
@@ -88,7 +88,7 @@ public final class EscalationRules implements Rules {
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         serverCounts.takeMismatches(view.plan(), now).forEach(this::escalate);
         for (MemberView member : view.members()) {
             Suspicion suspicion = suspicions.get(member.name());

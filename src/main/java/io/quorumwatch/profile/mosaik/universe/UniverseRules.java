@@ -7,7 +7,7 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
-import io.quorumwatch.judge.Rules;
+import io.quorumwatch.watcher.rule.ConcernRule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  *
  * @param hits what is known of all clusters of the universe; shared among their rules
  */
-record UniverseRules(String cluster, String universe, HitLedger hits) implements Rules {
+record UniverseRules(String cluster, String universe, HitLedger hits) implements ConcernRule {
 
     @Override
     public Concern concern() {
@@ -29,7 +29,7 @@ record UniverseRules(String cluster, String universe, HitLedger hits) implements
     }
 
     @Override
-    public void assess(Instant now, ClusterView view, Findings findings) {
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
         hits.forgetSilent(now);
         SortedSet<String> together = hits.hitWith(cluster);
         Supplier<Map<String, Object>> evidence = () -> new Evidence()
