@@ -109,11 +109,6 @@ public final class ClusterView {
         return count(member -> member.joined(now) && member.signals().has(signal));
     }
 
-    /** How many of the committee are seen with their group and say nothing of this. */
-    public int notTelling(Signal signal, Instant now) {
-        return count(member -> member.joined(now) && !member.signals().has(signal));
-    }
-
     /**
      * Members of the committee that are seen and lead, all at one time. A page that was read before another one began to lead tells
      * nothing of the time since: its member may have lost the lead to that one, or its host with it. One that is configured under two
@@ -130,22 +125,9 @@ public final class ClusterView {
         return viewOf(state.soleLeader(now));
     }
 
-    /** Whether those who vote are in their majority seen with their group. */
-    public boolean majorityJoined(Instant now) {
-        return picture(now).quorum().voters().areMajority(Presence::isJoined);
-    }
-
     /** Whether those who vote are in their majority seen, with their group or not. */
     public boolean majoritySeen(Instant now) {
         return picture(now).quorum().voters().areMajority(Presence::responds);
-    }
-
-    /**
-     * Whether a majority is known to act, whoever of it is seen: a leader that is seen goes on committing, and could not without one. So
-     * nobody else can lead who commits, and of those that are configured and gone some have no vote any more.
-     */
-    public boolean majorityActs(Instant now) {
-        return picture(now).quorum().commits();
     }
 
     /** Whether those of whom this is so have a majority of the votes. */
@@ -194,11 +176,6 @@ public final class ClusterView {
     public boolean peersLostTheUnseen(Instant now) {
         Picture picture = picture(now);
         return picture.links().haveLostTheUnseen(!picture.leadership().leaders().isEmpty());
-    }
-
-    /** How many bonds the member names to others that are seen with their group; none where it merely counts them. */
-    public int bondsWithSeen(MemberView member, Instant now) {
-        return picture(now).links().linksToJoined(member.name());
     }
 
     /** The next time at which something that was seen is not believed any more if no look comes; {@link Instant#MAX} for never. */

@@ -90,12 +90,6 @@ public final class MemberView {
         };
     }
 
-    /** Whether both their last pages are of one and the same member of the watched system, as far as pages say who they are of. */
-    public boolean isSameProcess(MemberView other) {
-        String identity = member.identity();
-        return identity != null && identity.equals(other.member.identity());
-    }
-
     /** Whether the member's last page is fresh enough to be believed. */
     public boolean seen(Instant now) {
         return member.reachable(now);
@@ -104,12 +98,6 @@ public final class MemberView {
     /** Whether it is seen, and its page shows its group. */
     public boolean joined(Instant now) {
         return signals().isTrue(Signal.IN_GROUP) && seen(now);
-    }
-
-    /** Whether it was in its group once, and its pages have shown for so long that it is not any more. */
-    public boolean hasLeftFor(Duration length, Instant now) {
-        Instant left = member.lifecycle().leftAt();
-        return left != null && !now.isBefore(left.plus(length)) && seen(now);
     }
 
     /** Whether what is known of it, or that nothing answers there, is as good as from a look at that time or later. */

@@ -138,9 +138,14 @@ public final class MemberHistory {
         return interruptions;
     }
 
-    /** When it last had a link to every member that had been seen in the group; {@link Instant#MIN} if never. */
-    public Instant fullyLinkedAt() {
-        return fullyLinkedAt;
+    /** Whether each had all its links after the other joined, which proves that they were linked. */
+    public boolean wasLinkedTo(MemberHistory peer) {
+        return wasFullyLinkedWith(peer) && peer.wasFullyLinkedWith(this);
+    }
+
+    private boolean wasFullyLinkedWith(MemberHistory peer) {
+        Instant joined = peer.observed().participation().firstInGroupAt();
+        return joined != null && fullyLinkedAt.isAfter(joined);
     }
 
     /** From when on its latest start explains no new symptom; null until it has been fully linked for long enough. */

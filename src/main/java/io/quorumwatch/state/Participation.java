@@ -35,6 +35,10 @@ public record Participation(
         this(firstInGroupAt, outsideSince, everLinked, unlinkedSince, null, null);
     }
 
+    public boolean everInGroup() {
+        return firstInGroupAt != null;
+    }
+
     /** Returns the history after a successful scrape. */
     public Participation with(MemberReading reading) {
         Instant at = reading.answeredAt();

@@ -78,6 +78,11 @@ public final class RefusalHistory {
         return now.isBefore(lastAt.plus(MEMORY)) && !isAcceptedSince(lastAt);
     }
 
+    /** Whether the member is being refused, or was until so recently that symptoms may remain. */
+    public boolean explainsSymptoms(Instant now) {
+        return now.isBefore(lastAt.plus(MEMORY)) && !isSettledSince(lastAt);
+    }
+
     public Instant lastAt() {
         return lastAt;
     }

@@ -208,11 +208,6 @@ public final class CaseFile {
         return plan().catalogue().term(term);
     }
 
-    /** Whether the cluster keeps a list of its members, from which one can be removed. */
-    public boolean listsItsMembers() {
-        return plan().catalogue().has("membership-list");
-    }
-
     public Collection<MemberCase> members() {
         return members.values();
     }

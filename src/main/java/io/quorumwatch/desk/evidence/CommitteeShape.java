@@ -1,15 +1,11 @@
 package io.quorumwatch.desk.evidence;
 
-import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.state.Link;
 import io.quorumwatch.state.Partitions;
 import io.quorumwatch.state.picture.LinkGraph;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,77 +17,12 @@ import org.jspecify.annotations.Nullable;
 public record CommitteeShape(boolean known, List<Link> missingLinks, Partitions partitions) {
 
     /**
-     * Reads the forms that {@link #fragments} and {@link #missingEdges} return.
-     *
-     * @deprecated use the constructor with typed links and partitions
-     */
-    @Deprecated
-    public CommitteeShape(boolean known, @Nullable String fragments, List<String> missingEdges) {
-        this(known, links(missingEdges), parse(fragments));
-    }
-
-    /**
-     * The shape in the evidence of a verdict on {@code partition}.
-     *
-     * @deprecated use {@link CaseFile#shape()}
-     */
-    @Deprecated
-    public static CommitteeShape of(@Nullable Verdict partition) {
-        if (partition == null) {
-            return new CommitteeShape(false, List.of(), Partitions.NONE);
-        }
-        Partitions partitions = partition.evidence().get("fragment_members") instanceof Collection<?> groups
-                        && !groups.isEmpty()
-                ? Partitions.of(groups.stream().map(CommitteeShape::names).toList())
-                : parse(partition.text("fragments"));
-        return new CommitteeShape(
-                partition.state() != VerdictState.UNKNOWN, links(partition.texts("missing_edges")), partitions);
-    }
-
-    private static List<Link> links(List<String> names) {
-        return names.stream()
-                .flatMap(name -> Stream.ofNullable(Link.parse(name)))
-                .toList();
-    }
-
-    private static List<String> names(Object group) {
-        return group instanceof Collection<?> members
-                ? members.stream().map(Objects::toString).toList()
-                : List.of(group.toString());
-    }
-
-    /** Verdicts and journals store sizes as {@code [2, 1]}. */
-    private static Partitions parse(@Nullable String fragments) {
-        if (fragments == null) {
-            return Partitions.NONE;
-        }
-        if (fragments.matches("\\[\\d+(, ?\\d+)*]")) {
-            String[] sizes = fragments.substring(1, fragments.length() - 1).split(", ?", -1);
-            return new Partitions(Stream.of(sizes).map(Integer::valueOf).toList(), List.of());
-        }
-        return Partitions.of(Stream.of(fragments.split(" \\| ", -1))
-                .map(group -> List.of(group.split(", ", -1)))
-                .toList());
-    }
-
-    /**
      * The shape in the next graph. A member that only counts its links may count dead ones, so that no shape fits all counts. The last
      * known shape is then kept while {@code partition} is active.
      */
     CommitteeShape next(LinkGraph links, boolean known, boolean active) {
         CommitteeShape next = new CommitteeShape(known, links.missing(), links.partitions());
         return next.isSplit() || !next.missingLinks.isEmpty() || !active ? next : this;
-    }
-
-    /**
-     * The shape after the next verdict.
-     *
-     * @deprecated use {@link CaseFile#shape()}
-     */
-    @Deprecated
-    public CommitteeShape next(Verdict partition) {
-        CommitteeShape next = of(partition);
-        return next.isSplit() || !next.missingLinks.isEmpty() || !StandingVerdicts.stands(partition) ? next : this;
     }
 
     public boolean isSplit() {

@@ -11,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 /** What the last look at a member has brought, a page or none. */
 public final class LastLook {
 
-    /** The start of the error of a scrape that returned another system's metrics. The name of that system's profile follows. */
-    public static final String OTHER_PROFILE = "the metrics match profile ";
-
     private static final Set<Integer> WRONG_ENDPOINT = Set.of(400, 404, 405);
 
     private final @Nullable MemberReading reading;
@@ -75,11 +72,6 @@ public final class LastLook {
         return failure() == ScrapeFailure.REDIRECT
                 || failure() == ScrapeFailure.BAD_BODY
                 || (WRONG_ENDPOINT.contains(status()) && !suggestsOtherScheme());
-    }
-
-    /** Whether the server ended the TLS handshake because it got no client certificate that it trusts. */
-    public boolean asksForClientCertificate() {
-        return tls() == TlsFault.CLIENT_CERTIFICATE;
     }
 
     /** Whether the server reacted as one does to HTTP on a TLS port, or to TLS on an HTTP port. */

@@ -10,6 +10,8 @@ import io.quorumwatch.state.ClusterHistory;
 import io.quorumwatch.state.Connectivity;
 import io.quorumwatch.state.MemberHistory;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Participation;
+import io.quorumwatch.state.RefusalHistory;
 import io.quorumwatch.state.picture.Claim;
 import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.state.picture.LinkReport;
@@ -191,8 +193,9 @@ public final class MemberCase {
         return observed().failingSince();
     }
 
-    public Outage outage() {
-        return new Outage(history.outage(), refusingSince);
+    /** Since when every scrape has failed in the same way; null while the member responds. */
+    public @Nullable Instant sameFailureSince() {
+        return refusingSince != null ? refusingSince : history.outage().since();
     }
 
     /** Whether the latest scrape proved that no process listens. */
@@ -228,8 +231,8 @@ public final class MemberCase {
         return history.resumedAfter(time);
     }
 
-    public Port port() {
-        return new Port(observed().connectivity());
+    public Connectivity connectivity() {
+        return observed().connectivity();
     }
 
     /** Whether it had responded before this time. */
@@ -287,26 +290,34 @@ public final class MemberCase {
                 && !history.refusals().isSettledSince(at);
     }
 
-    /** See {@link MemberHistory#reconnectingSince}. */
-    public @Nullable Instant bondsAgainSince() {
-        return history.reconnectingSince();
+    public Participation participation() {
+        return observed().participation();
     }
 
-    public Membership membership() {
-        return new Membership(history);
+    /** Since when it has responded without being in its group; null if it does not. */
+    public @Nullable Instant outsideSince() {
+        return answers() ? participation().outsideSince() : null;
+    }
+
+    /** Since when it has responded without any link; null if it does not. */
+    public @Nullable Instant unlinkedSince() {
+        return answers() ? participation().unlinkedSince() : null;
     }
 
     /** Whether it has responded outside its group for this long, and its log does not show it taking part. */
     public boolean outsideFor(Duration length, Instant now) {
-        return membership().outsideFor(length, now) && !events.showPart(port().refusedAt());
+        Instant since = outsideSince();
+        return since != null
+                && !now.isBefore(since.plus(length))
+                && !events.showPart(connectivity().refusedAt());
     }
 
     public LastEvents events() {
         return events;
     }
 
-    public Refusals refusals() {
-        return new Refusals(history.refusals());
+    public RefusalHistory refusals() {
+        return history.refusals();
     }
 
     /** The latest successful reading; null before the first. */

@@ -151,12 +151,6 @@ public final class MissingEdges {
         return graph != null && !lacking.isEmpty() && graph.lacksSeveral();
     }
 
-    /** Who surely has no link to any other by the pages; null when nobody is known to. */
-    @Nullable
-    public String aloneOnPages() {
-        return graph == null ? null : graph.isolated();
-    }
-
     /**
      * Whether by the pages this link has been missing, and no other, for so long that others that had fallen silent with it would be
      * missing, too; where it comes and goes, for so long in all.

@@ -54,7 +54,7 @@ final class AbsenceDiagnosis implements Diagnosis {
         if (pod != null) {
             return pod;
         }
-        Instant since = member.outage().failsSoSince();
+        Instant since = member.sameFailureSince();
         if (member.lostItsName()) {
             return "its host name has not resolved since " + time(since);
         }
@@ -171,8 +171,8 @@ final class AbsenceDiagnosis implements Diagnosis {
         boolean begun = file.beginning().seen(file);
         boolean outside = member.inCommittee()
                 && member.outsideFor(ProcessFacts.JOINS_WITHIN, now)
-                && !member.membership().everBonded()
-                && !member.membership().everInGroup();
+                && !member.participation().everLinked()
+                && !member.participation().everInGroup();
         Truth shown = PeerFacts.shownTo(file, member);
         // A pod that is replaced at another address has no history, but the approval shows that it was a member.
         boolean replaced = PlannedWork.at(file, now).underWay().stream()
@@ -187,9 +187,9 @@ final class AbsenceDiagnosis implements Diagnosis {
                 () -> absent
                         ? name + " has not responded since monitoring began"
                         : name + " has been running outside the " + file.term("cluster") + " since "
-                                + time(member.membership().outsideSince()) + " and has never had a "
+                                + time(member.outsideSince()) + " and has never had a "
                                 + file.term("link"),
-                () -> member.inCommittee() && (member.membership().everBonded() || never)
+                () -> member.inCommittee() && (member.participation().everLinked() || never)
                         ? name + " has joined the " + file.term("cluster")
                         : name + " has been seen running",
                 () -> never

@@ -120,8 +120,7 @@ final class LinkDiagnosis {
     /** Whether both ends of the link have been seen with it. */
     private static boolean wasThere(CaseFile file, @Nullable Link link) {
         List<MemberCase> ends = ends(file, link);
-        return ends.size() == 2
-                && ends.get(0).membership().wasBondedTo(ends.get(1).membership());
+        return ends.size() == 2 && ends.get(0).history().wasLinkedTo(ends.get(1).history());
     }
 
     /** Whether both ends name it by now; a judge repeats its evidence every few seconds. */

@@ -55,8 +55,8 @@ public final class ProcessFacts {
     /** Whether a new process has opened the member's port, and responds to nothing.  */
     public static boolean listensWithoutJoining(MemberCase member) {
         return Starting.concerns(member)
-                && member.port().refusedAt() != null
-                && member.port().takesSince() != null;
+                && member.connectivity().refusedAt() != null
+                && member.connectivity().acceptingSince() != null;
     }
 
     /** Whether its scrapes get status 500, from itself or from a proxy such as etcd's grpc-proxy. */

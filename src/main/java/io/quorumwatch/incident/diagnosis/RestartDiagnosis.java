@@ -43,7 +43,7 @@ final class RestartDiagnosis implements Diagnosis {
     private static Hypothesis starting(CaseFile file, MemberCase member) {
         boolean alone = !file.leaders().isEmpty() && file.runbook().remedies().containsKey(Starting.EMPTIED);
         Fact fact = Fact.observed(() -> member.name() + " refused connections at "
-                + time(member.port().refusedAt())
+                + time(member.connectivity().refusedAt())
                 + ", and does not yet accept the credentials that it accepted before");
         return Hypothesis.likely(
                         Cause.MEMBER_RESTARTED,

@@ -184,13 +184,13 @@ final class SetupDiagnosis implements Diagnosis {
     private static boolean nothingFitsTheProfile(CaseFile file) {
         return file.plan().universe() == null
                 && file.members().stream()
-                        .noneMatch(member -> member.membership().everInGroup());
+                        .noneMatch(member -> member.participation().everInGroup());
     }
 
     private static boolean lacksMetrics(CaseFile file, MemberCase member) {
         return member.answers()
                 && member.inCommittee()
-                && !member.membership().everInGroup()
+                && !member.participation().everInGroup()
                 && member.group() == null
                 && !member.claim().reportsRole()
                 && file.plan().timing(Condition.LEADER_ABSENT) != null;

@@ -83,7 +83,7 @@ final class SightDiagnosis implements Diagnosis {
         boolean paused = file.stands(Condition.WATCHER_PAUSED);
         Duration givenUp = LinkGraph.lossShowsWithin(file.plan());
         boolean tooEarly = unseen.stream()
-                .map(member -> member.outage().failsSoSince())
+                .map(member -> member.sameFailureSince())
                 .filter(Objects::nonNull)
                 .anyMatch(since -> now.isBefore(since.plus(givenUp)));
         // Of a few that do not answer it is likelier that they cannot, until their peers have had the time to miss
@@ -109,7 +109,7 @@ final class SightDiagnosis implements Diagnosis {
         List<MemberCase> voters =
                 unseen.stream().filter(MemberCase::inCommittee).toList();
         boolean wakes = !voters.isEmpty()
-                && voters.stream().allMatch(member -> member.outage().wasLost());
+                && voters.stream().allMatch(member -> member.history().outage().wasLost());
         Fact together = Fact.of(
                 Truth.seen(answering > 0 && (whole < answering || wakes || !tooEarly), whole == answering && !wakes),
                 () -> "the reachable members still have " + file.term("links") + " to the unreachable ones",
@@ -145,8 +145,7 @@ final class SightDiagnosis implements Diagnosis {
     /** Who failed in another way before did not stop answering just then. */
     private static boolean withinMoments(List<MemberCase> unseen) {
         List<Instant> times = unseen.stream()
-                .flatMap(member ->
-                        Stream.of(member.failingSince(), member.outage().failsSoSince()))
+                .flatMap(member -> Stream.of(member.failingSince(), member.sameFailureSince()))
                 .filter(Objects::nonNull)
                 .sorted()
                 .toList();

@@ -48,7 +48,7 @@ final class StandstillDiagnosis implements Diagnosis {
                                         + (member.history().outage().wasUnreachable()
                                                 ? " has been unreachable since "
                                                 : " has not responded since ")
-                                        + time(member.outage().failsSoSince()),
+                                        + time(member.sameFailureSince()),
                 () -> name + " responds and makes progress",
                 () -> name + " has not been scraped yet");
         Fact paused = ProcessFacts.allWerePaused(file, now);
@@ -86,7 +86,7 @@ final class StandstillDiagnosis implements Diagnosis {
 
     /** Its host accepts connections, so the network is not at fault, and the others do not wait for anything that it waits for. */
     private static List<Fact> onlyItIsSilent(CaseFile file, MemberCase member, Instant now) {
-        Instant since = member.outage().failsSoSince();
+        Instant since = member.sameFailureSince();
         if (!member.look().isSilent()
                 || hostMayBeDown(member)
                 || since == null

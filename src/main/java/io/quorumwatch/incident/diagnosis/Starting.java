@@ -51,7 +51,7 @@ final class Starting {
 
     /** While a peer accepts replicated tokens, time does not make them the suspect: the member may have come back without its data. */
     private static boolean hasJustRestarted(CaseFile file, MemberCase member, Instant now) {
-        Instant refused = member.port().refusedAt();
+        Instant refused = member.connectivity().refusedAt();
         MemberReading accepted = member.page();
         return refused != null
                 && accepted != null
@@ -63,8 +63,8 @@ final class Starting {
 
     /** Whether such a member has had its time to start; never known to be so, but known not to be while it has not. */
     static Fact isOver(CaseFile file, MemberCase member, Instant now) {
-        Instant refused = member.port().refusedAt();
-        Instant takes = member.port().takesSince();
+        Instant refused = member.connectivity().refusedAt();
+        Instant takes = member.connectivity().acceptingSince();
         Instant majorityUp = member.inCommittee() ? majorityUpSince(file) : takes;
         boolean had = takes != null
                 && majorityUp != null
@@ -92,7 +92,7 @@ final class Starting {
     /** Since when a majority takes connections, whether it answers or not; null when none does. */
     private static @Nullable Instant majorityUpSince(CaseFile file) {
         List<Instant> up = file.committee().stream()
-                .map(member -> member.port().takesSince())
+                .map(member -> member.connectivity().acceptingSince())
                 .filter(Objects::nonNull)
                 .sorted()
                 .toList();

@@ -131,7 +131,7 @@ public final class JoinDiagnosis implements Diagnosis {
 
     /** Whether the member has been accepting connections for a while, without answering them and without a link to any peer. */
     static boolean listensAlone(CaseFile file, MemberCase member, Peer entry, Instant now) {
-        Instant refused = member.port().refusedAt();
+        Instant refused = member.connectivity().refusedAt();
         Instant since = refused == null ? member.failingSince() : Instants.later(member.failingSince(), refused);
         ScrapeFailure failure = member.look().failure();
         return (failure == ScrapeFailure.TLS

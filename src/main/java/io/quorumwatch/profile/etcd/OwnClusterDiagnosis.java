@@ -106,7 +106,7 @@ public final class OwnClusterDiagnosis implements Diagnosis {
         boolean leads = member.signal(Signal.LEADS) == 1 && !(member.signal(Signal.BONDS) > 0);
         boolean onlyMember = leads && isOnlyMember(member);
         Instant started = member.starts().last();
-        Instant disconnected = member.membership().noBondsSince();
+        Instant disconnected = member.unlinkedSince();
         Instant since = started == null ? disconnected : Instants.later(disconnected, started);
         // A leader that lists other voters and stays in office hears them, although it cannot connect to them.
         boolean lasting = leads

@@ -37,18 +37,17 @@ record Expulsion(Fact refused, Fact alone) {
                 .allMatch(peer -> peer.equals(member) || peer.presence().hasEnded());
         Fact alone = Fact.of(
                 Truth.seen(!Double.isNaN(bonds), bonds == 0 && !last),
-                () -> member.name() + " is running and has had no bond since "
-                        + time(member.membership().noBondsSince()),
+                () -> member.name() + " is running and has had no bond since " + time(member.unlinkedSince()),
                 () -> last ? "no other member is running" : member.name() + " has bonds",
                 () -> "how many bonds " + member.name() + " has");
         return new Expulsion(refused, alone);
     }
 
     private static Truth refused(CaseFile file, MemberCase member, Instant now) {
-        if (member.refusals().stand(now)) {
+        if (member.refusals().explainsSymptoms(now)) {
             return Truth.TRUE;
         }
-        Instant since = member.membership().noBondsSince();
+        Instant since = member.unlinkedSince();
         if (since == null) {
             return file.anyLogFollowed() ? Truth.FALSE : Truth.UNKNOWN;
         }
@@ -61,9 +60,9 @@ record Expulsion(Fact refused, Fact alone) {
     }
 
     private static String refusers(MemberCase member) {
-        return member.refusals().by().isEmpty()
+        return member.refusals().peers().isEmpty()
                 ? "its peers"
-                : Fact.list(member.refusals().by());
+                : Fact.list(member.refusals().peers());
     }
 
     List<Fact> required() {

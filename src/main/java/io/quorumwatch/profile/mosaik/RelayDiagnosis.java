@@ -34,8 +34,8 @@ public final class RelayDiagnosis implements Diagnosis {
         boolean most = outside.size() >= file.plan().terms().majority();
         // A member that had joined before its restart has the right settings, unless they were changed.
         boolean rejoins = file.committee().stream()
-                .anyMatch(member ->
-                        outside.contains(member.name()) && member.membership().everInGroup());
+                .anyMatch(member -> outside.contains(member.name())
+                        && member.participation().everInGroup());
         Fact empty = Fact.of(
                 most || rejoins ? Truth.TRUE : outside.isEmpty() ? Truth.FALSE : Truth.UNKNOWN,
                 () -> Fact.list(outside)

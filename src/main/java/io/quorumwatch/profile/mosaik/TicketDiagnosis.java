@@ -89,14 +89,14 @@ public final class TicketDiagnosis implements Diagnosis {
      */
     private static Fact anyRefused(CaseFile file, Instant now) {
         List<String> names = file.committee().stream()
-                .filter(member -> member.refusals().stand(now) || ranOut(member, now))
-                .filter(member -> member.membership().noBondsSince() != null)
+                .filter(member -> member.refusals().explainsSymptoms(now) || ranOut(member, now))
+                .filter(member -> member.unlinkedSince() != null)
                 .map(MemberCase::name)
                 .toList();
         boolean hidden = hasTickets(file)
                 && (!file.anyLogFollowed()
                         || file.committee().stream()
-                                .filter(member -> member.membership().noBondsSince() != null)
+                                .filter(member -> member.unlinkedSince() != null)
                                 .map(member -> Expulsion.of(file, member, now))
                                 .anyMatch(expulsion -> expulsion.refused().truth() == Truth.UNKNOWN));
         return Fact.of(
