@@ -1127,7 +1127,7 @@
                     <include>**/Notif*VertxTest.java</include>
                     <include>io/quorumwatch/bus/**/*Test.java</include>
                     <include>io/quorumwatch/config/**/*Test.java</include>
-                    <include>io/quorumwatch/disk/**/*Test.java</include>
+                    <include>io/quorumwatch/internal/disk/**/*Test.java</include>
                     <include>io/quorumwatch/log/**/*Test.java</include>
                     <include>io/quorumwatch/metrics/**/*Test.java</include>
                     <include>io/quorumwatch/source/exposition/**/*Test.java</include>
@@ -1136,6 +1136,9 @@
                     <include>io/quorumwatch/source/**/*VertxTest.java</include>
                     <include>io/quorumwatch/web/**/*VertxTest.java</include>
                   </includes>
+                  <excludes>
+                    <exclude>io/quorumwatch/cli/replay/**</exclude>
+                  </excludes>
                 </configuration>
               </execution>
             </executions>

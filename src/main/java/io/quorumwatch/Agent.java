@@ -6,23 +6,23 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.WebConfig;
-import io.quorumwatch.custom.Registration;
 import io.quorumwatch.custom.Watcher;
 import io.quorumwatch.custom.WatcherOptions;
-import io.quorumwatch.custom.WatcherRegistry;
-import io.quorumwatch.face.metrics.VertxMetrics;
-import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.internal.HostFutures;
 import io.quorumwatch.internal.VertxSupport;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.SystemClock;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.raft.RaftReplyHandler;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.runtime.AgentRuntime;
+import io.quorumwatch.runtime.HealthProcedures;
+import io.quorumwatch.runtime.OwnRaftMembers;
+import io.quorumwatch.watcher.registered.Registration;
+import io.quorumwatch.watcher.registered.WatcherRegistry;
 import io.quorumwatch.web.DeferredRouter;
-import io.quorumwatch.wiring.AgentRuntime;
-import io.quorumwatch.wiring.HealthProcedures;
-import io.quorumwatch.wiring.OwnRaftMembers;
+import io.quorumwatch.web.RouteSet;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -76,7 +76,7 @@ public final class Agent extends VerticleBase {
             Profiles profiles,
             AgentClock clock,
             WebConfig web,
-            List<Routes> routes) {
+            List<RouteSet> routes) {
         this(new AgentRuntime(config, registry, profiles, clock, web, routes).interceptBus());
     }
 

@@ -7,9 +7,9 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.raft.RaftReplyHandler;
-import io.quorumwatch.wiring.OwnRaftMembers;
+import io.quorumwatch.runtime.OwnRaftMembers;
+import io.quorumwatch.web.RouteSet;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -34,7 +34,7 @@ public final class AgentOptions {
     private static final String CONFIG_FILE = "config-file";
 
     private final JsonObject json;
-    private final List<Routes> routes = new ArrayList<>();
+    private final List<RouteSet> routes = new ArrayList<>();
     private final Map<String, RaftReplyHandler> raftHandlers = new HashMap<>();
     private @Nullable PrometheusMeterRegistry registry;
     private boolean interceptEventBus;
@@ -115,14 +115,14 @@ public final class AgentOptions {
     }
 
     /** Adds routes beside the agent's own. */
-    public AgentOptions addRoutes(Routes more) {
+    public AgentOptions addRoutes(RouteSet more) {
         routes.add(more);
         return this;
     }
 
     /**
      * Lets the agent inspect every message on the event bus, as those from {@link Agents} do. It is off by default, and needed only to
-     * publish verdicts without {@link Agent#register}, for example from a {@link io.quorumwatch.judge.ConcernWatcher}, or to send requests to
+     * publish verdicts without {@link Agent#register}, for example from a {@link io.quorumwatch.watcher.rule.ConcernWatcher}, or to send requests to
      * {@link Addresses#HEALTH} instead of {@link Addresses#HEALTH_REQUEST}.
      */
     public AgentOptions setInterceptEventBus(boolean intercept) {
@@ -199,7 +199,7 @@ public final class AgentOptions {
         return raftHandlers;
     }
 
-    List<Routes> routes() {
+    List<RouteSet> routes() {
         return routes;
     }
 

@@ -8,10 +8,10 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.config.WebConfigLoader;
-import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.internal.time.SystemClock;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.time.SystemClock;
 import java.nio.file.Path;
 import java.util.List;
 

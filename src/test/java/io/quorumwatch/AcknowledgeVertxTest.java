@@ -7,7 +7,7 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
-import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.WebConfig;
-import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

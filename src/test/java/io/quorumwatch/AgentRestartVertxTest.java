@@ -3,8 +3,8 @@ package io.quorumwatch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.VirtualVertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.WebConfig;
-import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;

@@ -1,5 +1,6 @@
 package io.quorumwatch;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaCall.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
@@ -22,7 +23,6 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.config.ReceiverConfig;
-import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.generate.Scope;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
@@ -50,22 +50,28 @@ class ArchitectureTest {
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("io.quorumwatch");
 
-    private static final String[] ADVICE = {"restart", "recovery", "answer", "blindspot", "history"};
+    private static final String[] ADVICE = {"restart", "recovery", "question", "blindspot", "history"};
+
+    /** The shared helpers, without the clocks and the state directory below them. */
+    private static final String HELPERS = "io.quorumwatch.internal";
+
+    /** Runs an application's code, so it reads the health snapshots and sets timers. */
+    private static final DescribedPredicate<JavaClass> REGISTERED = packages("watcher.registered");
+
+    /** The commands themselves. A replay and the demo's members run like parts of an agent. */
+    private static final DescribedPredicate<JavaClass> COMMANDS =
+            packages("cli").and(not(packages("cli.replay", "cli.demo")));
 
     private static void onlyKnows(String who, String... whom) {
-        String[] allowed = new String[whom.length + 2];
-        allowed[whom.length + 1] = in("internal");
-        allowed[0] = in(who);
-        for (int i = 0; i < whom.length; i++) {
-            allowed[i + 1] = in(whom[i]);
-        }
+        onlyKnows(packages(who), Stream.concat(Stream.of(who), Stream.of(whom)).toArray(String[]::new));
+    }
+
+    private static void onlyKnows(DescribedPredicate<JavaClass> who, String... whom) {
         noClasses()
-                .that()
-                .resideInAPackage(in(who))
+                .that(who)
                 .should()
                 .dependOnClassesThat(resideInAPackage("io.quorumwatch..")
-                        .and(com.tngtech.archunit.base.DescribedPredicate.not(
-                                com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage(allowed))))
+                        .and(not(packages(whom).or(resideInAPackage(HELPERS)))))
                 .because("the data go one way, from the sources to the outputs, and nothing knows what is to its right")
                 .check(CLASSES);
     }
@@ -80,27 +86,17 @@ class ArchitectureTest {
 
     @Test
     void eachLayerUsesOnlyThoseBeforeIt() {
-        DescribedPredicate<JavaClass> transport =
-                belongToAnyOf(FleetTransport.class, io.quorumwatch.fleet.transport.Membership.class);
         Map<String, DescribedPredicate<JavaClass>> layers = new LinkedHashMap<>();
-        layers.put(
-                "Base",
-                packages("bus", "config", "catalogue", "time", "disk", "client", "internal")
-                        .or(transport));
-        layers.put("Collect", packages("source"));
-        layers.put("Watch", packages("state", "judge", "watcher", "health", "metrics", "log", "custom", "subscriber"));
-        layers.put("Advise", packages("incident", "desk", "maintenance").or(packages(ADVICE)));
+        layers.put("Base", packages("bus", "internal", "config", "catalogue", "client"));
+        layers.put("Collect", packages("source", "raft"));
+        layers.put("Watch", packages("state", "judge", "custom", "watcher", "health", "metrics", "log", "subscriber"));
+        layers.put("Advise", packages("desk", "incident").or(packages(ADVICE)));
         layers.put("Systems", packages("profile"));
-        layers.put(
-                "Deliver",
-                packages("notify", "web", "fleet", "kubernetes", "backup", "generate", "face", "raft")
-                        .and(DescribedPredicate.not(transport)));
+        layers.put("Deliver", packages("notify", "fleet", "maintenance", "backup", "generate", "web", "guard"));
         layers.put(
                 "Assemble",
-                packages("wiring")
-                        .or(resideInAPackage("io.quorumwatch"))
-                        .and(DescribedPredicate.not(belongToAnyOf(Quorumwatch.class))));
-        layers.put("Tools", packages("cli", "replay", "simulate").or(belongToAnyOf(Quorumwatch.class)));
+                packages("runtime").or(resideInAPackage("io.quorumwatch")).and(not(belongToAnyOf(Quorumwatch.class))));
+        layers.put("Tools", packages("cli").or(belongToAnyOf(Quorumwatch.class)));
 
         var architecture = Architectures.layeredArchitecture().consideringOnlyDependenciesInLayers();
         List<String> allowed = new ArrayList<>();
@@ -118,6 +114,11 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
+    @Test
+    void noTopLevelPackagesFormACycle() {
+        slices().matching("io.quorumwatch.(*)..").should().beFreeOfCycles().check(CLASSES);
+    }
+
     private static DescribedPredicate<JavaClass> packages(String... names) {
         return JavaClass.Predicates.resideInAnyPackage(
                 Stream.of(names).map(ArchitectureTest::in).toArray(String[]::new));
@@ -125,27 +126,45 @@ class ArchitectureTest {
 
     @Test
     void theBusKnowsNothingSoThatSubscribersNeedNothingElse() {
-        onlyKnows("bus");
+        noClasses()
+                .that(packages("bus"))
+                .should()
+                .dependOnClassesThat(resideInAPackage("io.quorumwatch..").and(not(packages("bus"))))
+                .check(CLASSES);
     }
 
     @Test
     void configurationTimeAndTheDiskStandBelowEverything() {
         onlyKnows("config");
-        onlyKnows("disk");
+        onlyKnows("internal.disk");
         onlyKnows("client", "bus", "config");
-        onlyKnows("time", "bus");
+        onlyKnows("internal.time", "bus");
         onlyKnows("catalogue", "bus", "config");
     }
 
     @Test
     void theStagesOfTheCoreMeetOnlyOnTheEventBus() {
-        onlyKnows("state", "bus", "catalogue", "config", "time");
-        onlyKnows("judge", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("watcher", "judge", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("health", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("log", "health", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("metrics", "health", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("subscriber", "bus", "health", "state", "time");
+        onlyKnows("state", "bus", "catalogue", "config", "internal.time");
+        onlyKnows("judge", "state", "bus", "catalogue", "config", "internal.time");
+        onlyKnows("watcher.rule", "judge", "state", "bus", "catalogue", "config", "internal.time");
+        onlyKnows(
+                packages("watcher").and(not(REGISTERED)),
+                "watcher",
+                "judge",
+                "state",
+                "bus",
+                "catalogue",
+                "config",
+                "internal.time");
+        noClasses()
+                .that(packages("watcher").and(not(REGISTERED)))
+                .should()
+                .dependOnClassesThat(REGISTERED)
+                .check(CLASSES);
+        onlyKnows("health", "state", "bus", "catalogue", "config", "internal.time");
+        onlyKnows("log", "health", "state", "bus", "catalogue", "config", "internal.time");
+        onlyKnows("metrics", "health", "state", "bus", "catalogue", "config", "internal.time");
+        onlyKnows("subscriber", "bus", "health", "state", "internal.time");
     }
 
     @Test
@@ -175,9 +194,9 @@ class ArchitectureTest {
 
     @Test
     void causesAreFoundByEvidenceAlone() {
-        onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "time");
-        onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "time", "desk.evidence");
-        onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "time", "desk", "restart");
+        onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "internal.time");
+        onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "internal.time", "desk.evidence");
+        onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "internal.time", "desk", "restart");
     }
 
     @Test
@@ -199,10 +218,10 @@ class ArchitectureTest {
 
     @Test
     void vertxInternalsAreConfinedToOnePackage() {
-        onlyKnows("internal");
+        onlyKnows(resideInAPackage(HELPERS), "bus");
         noClasses()
                 .that()
-                .resideOutsideOfPackage(in("internal"))
+                .resideOutsideOfPackage(HELPERS)
                 .should()
                 .dependOnClassesThat()
                 .resideInAnyPackage("io.vertx..impl..", "io.vertx..internal..")
@@ -217,8 +236,7 @@ class ArchitectureTest {
                 + "|core\\.json\\.Json(Object|Array)\\.(encode.*|to(Buffer|String).*|map(To|From).*|<init>\\(.*(String|Buffer)\\))"
                 + "|core\\.buffer\\.Buffer\\.toJson.*|ext\\.web\\.(RoutingContext\\.json|RequestBody\\.as(Json|Pojo)).*)";
         noClasses()
-                .that()
-                .resideOutsideOfPackage(in("cli"))
+                .that(not(COMMANDS))
                 .and()
                 .haveNameNotMatching(".*\\.(AgentOptions|BusModule|EventBusFetcher|RaftReply|WindowCodec)")
                 .should()
@@ -243,14 +261,13 @@ class ArchitectureTest {
     @Test
     void onlyTheExecutableNeedsTheOptionalDependencies() {
         noClasses()
-                .that()
-                .resideOutsideOfPackage(in("cli"))
+                .that(not(COMMANDS))
                 .and()
                 .haveNameNotMatching(
                         ".*\\.(Quorumwatch|Logging|DroppingAppender|LogFields|LogText|\\w+LogEncoder)(\\$.*)?")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("ch.qos..", "picocli..", "io.prometheus.metrics.instrumentation..", in("cli"))
+                .dependOnClassesThat(COMMANDS.or(JavaClass.Predicates.resideInAnyPackage(
+                        "ch.qos..", "picocli..", "io.prometheus.metrics.instrumentation..")))
                 .because("a host application does not have them")
                 .check(CLASSES);
     }
@@ -278,7 +295,7 @@ class ArchitectureTest {
                 "config",
                 "profile",
                 "source",
-                "time",
+                "internal.time",
                 "cli.agent",
                 "cli.console");
         noClasses()
@@ -374,6 +391,7 @@ class ArchitectureTest {
                         in("catalogue"),
                         in("generate"))
                 .or(packages(ADVICE))
+                .and(not(REGISTERED))
                 .and()
                 .haveNameNotMatching(SHELLS)
                 .should()
@@ -406,7 +424,7 @@ class ArchitectureTest {
                         in("desk"),
                         in("state"),
                         in("incident"),
-                        in("replay"),
+                        in("cli.replay"),
                         in("catalogue"))
                 .or(packages(ADVICE))
                 .should()
@@ -425,7 +443,7 @@ class ArchitectureTest {
     void onlyTheTimePackageTouchesTimers() {
         noClasses()
                 .that()
-                .resideOutsideOfPackages(in("time"), in("simulate"))
+                .resideOutsideOfPackages(in("internal.time"), in("cli.demo"))
                 .should()
                 .callMethodWhere(target(nameMatching("setTimer|setPeriodic|timer"))
                         .and(target(owner(resideInAPackage("io.vertx.core..")))))
@@ -455,6 +473,9 @@ class ArchitectureTest {
         noClasses()
                 .that()
                 .resideInAnyPackage(in("watcher"), in("incident"), in("notify"), in("desk"))
+                // It supplies the signals that a profile's own expressions name.
+                .and()
+                .haveNameNotMatching(".*\\.watcher\\.rule\\.InputSource")
                 .should()
                 .accessField(Signal.class, "BONDS")
                 .orShould()

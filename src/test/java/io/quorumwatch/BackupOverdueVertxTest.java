@@ -9,7 +9,7 @@ import io.quorumwatch.custom.WatcherOptions;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.Scope;
-import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;

@@ -2,9 +2,9 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
-import io.quorumwatch.time.VirtualVertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -4,14 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonArray;

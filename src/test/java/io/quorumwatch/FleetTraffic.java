@@ -9,7 +9,7 @@ import io.quorumwatch.internal.Gzip;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockReceiver;
-import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

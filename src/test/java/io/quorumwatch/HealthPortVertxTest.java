@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -9,7 +9,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
-import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.FakeAnswer;

@@ -2,10 +2,10 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ChunkedMap;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.fleet.FleetCoordinator;
-import io.quorumwatch.internal.ChunkedMap;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.WatcherHeartbeat;
 import java.time.Duration;

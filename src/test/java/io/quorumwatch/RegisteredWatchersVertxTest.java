@@ -15,7 +15,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.custom.Watcher;
 import io.quorumwatch.custom.WatcherContext;
 import io.quorumwatch.custom.WatcherOptions;
-import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;

@@ -2,8 +2,8 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.testing.process.MetricsPage;
-import io.quorumwatch.time.VirtualVertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;

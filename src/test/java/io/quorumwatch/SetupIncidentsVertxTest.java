@@ -2,10 +2,10 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.testing.Endpoints;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.VirtualVertx;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static io.quorumwatch.bus.HealthStatus.READY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.disk.StateDirectory;
-import io.quorumwatch.time.VirtualVertx;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -8,7 +8,8 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
-import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.metrics.MeasuredVertx;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.vertx.core.Vertx;
@@ -124,8 +125,7 @@ public class LookBenchmark {
     public void start() throws Exception {
         EtcdMembers listening = new EtcdMembers(Files.readString(Path.of(page)));
         PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
-        Vertx running = VertxMetrics.builder(new VertxOptions().setEventLoopPoolSize(loops), registry)
-                .build();
+        Vertx running = MeasuredVertx.create(new VertxOptions().setEventLoopPoolSize(loops), registry);
         for (int cluster = 0; cluster < CLUSTERS; cluster++) {
             running.eventBus().<MemberReading>localConsumer(Addresses.reading("kv-" + cluster), message -> {
                 if (message.body().failure() == null) {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.custom.WatcherContext;
-import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.internal.disk.FormatVersion;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -1,12 +1,12 @@
 package io.quorumwatch.backup;
 
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.fleet.transport.FleetTransport;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.OnContext;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.buffer.Buffer;

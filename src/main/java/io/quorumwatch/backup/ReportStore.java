@@ -1,7 +1,7 @@
 package io.quorumwatch.backup;
 
-import io.quorumwatch.disk.StateDirectory;
-import io.quorumwatch.disk.StateFile;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Instant;

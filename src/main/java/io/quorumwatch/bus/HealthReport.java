@@ -1,6 +1,5 @@
 package io.quorumwatch.bus;
 
-import io.quorumwatch.internal.ChunkedMap;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;

@@ -1,16 +1,16 @@
 package io.quorumwatch.cli;
 
 import io.quorumwatch.cli.console.CommandFailure;
+import io.quorumwatch.cli.replay.BadRecordingException;
+import io.quorumwatch.cli.replay.RecordingFiles;
+import io.quorumwatch.cli.replay.RecordingFormat;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.disk.DiskTrouble;
-import io.quorumwatch.replay.BadRecordingException;
-import io.quorumwatch.replay.RecordingFiles;
-import io.quorumwatch.replay.RecordingFormat;
+import io.quorumwatch.internal.disk.DiskTrouble;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.quorumwatch.cli;
 
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.SecretText;
-import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.internal.disk.DiskTrouble;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.quorumwatch.fleet;
 
 import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.rpc.CheckpointExchange;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;

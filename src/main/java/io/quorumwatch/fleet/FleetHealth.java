@@ -1,5 +1,6 @@
 package io.quorumwatch.fleet;
 
+import io.quorumwatch.bus.ChunkedMap;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.HealthReport;
@@ -11,8 +12,7 @@ import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.HealthOverlay;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.HealthState;
-import io.quorumwatch.internal.ChunkedMap;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -10,7 +10,7 @@ import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Topic;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;

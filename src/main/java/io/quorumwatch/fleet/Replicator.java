@@ -1,7 +1,7 @@
 package io.quorumwatch.fleet;
 
 import io.quorumwatch.fleet.transport.FleetTransport;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;

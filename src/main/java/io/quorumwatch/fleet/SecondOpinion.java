@@ -6,7 +6,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Catalogue;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.incident.journal.ClusterMemory;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.quorumwatch.fleet;
 
-import io.quorumwatch.internal.ChunkedMap;
+import io.quorumwatch.bus.ChunkedMap;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -2,7 +2,7 @@ package io.quorumwatch.fleet;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Outage;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package io.quorumwatch.fleet;
 
 import io.quorumwatch.incident.journal.ClusterMemory;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.time.PauseDetector;
+import io.quorumwatch.internal.time.PauseDetector;
 import java.time.Instant;
 import java.util.Map;
 

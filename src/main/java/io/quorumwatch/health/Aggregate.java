@@ -1,9 +1,9 @@
 package io.quorumwatch.health;
 
+import io.quorumwatch.bus.ChunkedMap;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
-import io.quorumwatch.internal.ChunkedMap;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

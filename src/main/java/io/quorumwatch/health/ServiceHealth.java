@@ -2,8 +2,8 @@ package io.quorumwatch.health;
 
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.Service;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -1,15 +1,15 @@
 package io.quorumwatch.history;
 
-import io.quorumwatch.disk.DiskTrouble;
-import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.HealthSnapshot;
+import io.quorumwatch.internal.disk.DiskTrouble;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.recovery.LastKnownMembers;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.LoopMonitor;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;

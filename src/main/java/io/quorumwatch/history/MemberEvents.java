@@ -1,12 +1,12 @@
 package io.quorumwatch.history;
 
 import io.quorumwatch.history.MemberEvent.Kind;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.Change;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

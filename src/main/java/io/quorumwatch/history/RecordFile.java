@@ -1,9 +1,9 @@
 package io.quorumwatch.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorumwatch.disk.FormatVersion;
-import io.quorumwatch.disk.StateDirectory;
-import io.quorumwatch.disk.StateFile;
+import io.quorumwatch.internal.disk.FormatVersion;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateFile;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -1,12 +1,12 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ProvenDowntime;
 import io.quorumwatch.state.RestartDowntime;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.ServiceTimeline.Period;
 import io.quorumwatch.state.StalledChain;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quorumwatch.incident;
 
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.LongerWaits;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ServiceTimeline;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

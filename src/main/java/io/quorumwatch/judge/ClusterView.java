@@ -29,8 +29,12 @@ public final class ClusterView {
         rebuild();
     }
 
-    /** Moves on to the next state. */
-    void show(ClusterState next) {
+    /**
+     * Moves on to the next state.
+     *
+     * @hidden
+     */
+    public void show(ClusterState next) {
         boolean sameMembers = next.plan() == state.plan() && next.membership() == state.membership();
         state = next;
         if (sameMembers) {
@@ -178,8 +182,12 @@ public final class ClusterView {
         return picture.links().haveLostTheUnseen(!picture.leadership().leaders().isEmpty());
     }
 
-    /** The next time at which something that was seen is not believed any more if no look comes; {@link Instant#MAX} for never. */
-    Instant nextStale(Instant now) {
+    /**
+     * The next time at which something that was seen is not believed any more if no look comes; {@link Instant#MAX} for never.
+     *
+     * @hidden
+     */
+    public Instant nextStale(Instant now) {
         return state.nextExpiry(now);
     }
 }

@@ -1,15 +1,15 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.quorumwatch.restart.Reservation;
 import io.quorumwatch.state.Approval;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.OnContext;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -1,7 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.bus.PrivateJson;
-import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.internal.disk.FormatVersion;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorumwatch.maintenance;
 
-import io.quorumwatch.disk.StateDirectory;
-import io.quorumwatch.disk.StateFile;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateFile;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Path;

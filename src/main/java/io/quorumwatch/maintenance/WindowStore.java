@@ -1,8 +1,8 @@
 package io.quorumwatch.maintenance;
 
-import io.quorumwatch.disk.DiskTrouble;
-import io.quorumwatch.disk.StateDirectory;
 import io.quorumwatch.internal.LimitText;
+import io.quorumwatch.internal.disk.DiskTrouble;
+import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import java.io.IOException;
 import java.time.Instant;

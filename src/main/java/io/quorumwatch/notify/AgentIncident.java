@@ -10,7 +10,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

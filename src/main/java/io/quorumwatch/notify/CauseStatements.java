@@ -4,7 +4,7 @@ import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.catalogue.runbook.Cause;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.incident.activity.IncidentActivity;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.notify.Transport.Destination;
-import io.quorumwatch.time.AgentClock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;

@@ -1,10 +1,10 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.disk.DiskTrouble;
+import io.quorumwatch.internal.disk.DiskTrouble;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.notify.DeliveryStore.Content;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

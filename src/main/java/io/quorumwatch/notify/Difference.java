@@ -1,8 +1,8 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.incident.diagnosis.Cause;
 
 /** One statement in which an alert differs from the receiver's latest message, with what the {@link NewsRow}s ask about it. Pure. */
 record Difference(NewsRule rule, Alert alert, Statement kind, String key) {

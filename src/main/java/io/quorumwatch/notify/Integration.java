@@ -2,9 +2,9 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;

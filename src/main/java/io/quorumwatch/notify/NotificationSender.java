@@ -1,9 +1,9 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.time.Duration;

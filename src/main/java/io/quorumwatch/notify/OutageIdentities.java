@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.incident.OutageIdentity;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

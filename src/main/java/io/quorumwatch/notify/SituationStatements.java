@@ -8,7 +8,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.state.Serving;

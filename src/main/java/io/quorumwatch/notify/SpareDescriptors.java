@@ -2,9 +2,9 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.client.Failure;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import java.io.Closeable;
 import java.io.IOException;

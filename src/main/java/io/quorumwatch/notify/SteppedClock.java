@@ -1,8 +1,8 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Instants;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Instants;
+import io.quorumwatch.internal.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

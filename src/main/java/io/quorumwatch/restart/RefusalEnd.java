@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

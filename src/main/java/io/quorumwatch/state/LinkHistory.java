@@ -1,8 +1,8 @@
 package io.quorumwatch.state;
 
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.state.picture.LinkState;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -10,7 +10,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Cadence;
 import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;

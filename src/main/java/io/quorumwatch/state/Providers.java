@@ -2,8 +2,8 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ServiceNeeds;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.picture.Presence;
-import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;

@@ -2,7 +2,7 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.RefusedAttempts;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

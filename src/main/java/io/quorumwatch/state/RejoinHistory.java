@@ -3,7 +3,7 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

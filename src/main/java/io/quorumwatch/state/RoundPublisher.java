@@ -1,9 +1,9 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Timers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.quorumwatch.state;
 
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

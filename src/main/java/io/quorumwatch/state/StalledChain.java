@@ -2,8 +2,8 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ServiceTimeline.Period;
-import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -2,9 +2,9 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ServiceTimeline.Kind;
 import io.quorumwatch.state.ServiceTimeline.Period;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -2,10 +2,10 @@ package io.quorumwatch.subscriber;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.SystemClock;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.SystemClock;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,10 +1,10 @@
 package io.quorumwatch.watcher;
 
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.judge.ConcernWatcher;
-import io.quorumwatch.judge.ProfileRules;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.watcher.rule.ConcernRule;
+import io.quorumwatch.watcher.rule.ConcernWatcher;
+import io.quorumwatch.watcher.rule.ProfileRules;
 import java.util.List;
 import java.util.function.Function;
 

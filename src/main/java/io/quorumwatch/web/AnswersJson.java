@@ -1,9 +1,9 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.answer.Answers;
-import io.quorumwatch.answer.FigureText;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.question.Answers;
+import io.quorumwatch.question.FigureText;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.maintenance.MaintenanceManager;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

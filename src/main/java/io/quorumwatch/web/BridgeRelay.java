@@ -2,9 +2,9 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.fleet.FleetView;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

@@ -1,6 +1,6 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;

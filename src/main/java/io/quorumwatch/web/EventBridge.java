@@ -6,7 +6,7 @@ import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Origin;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.health.HealthSnapshot;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.Aggregate;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.time.Duration;

@@ -10,7 +10,7 @@ import io.quorumwatch.history.RecordView.Uptime;
 import io.quorumwatch.history.StatusStrip;
 import io.quorumwatch.history.StatusStrip.Scale;
 import io.quorumwatch.incident.IncidentBoard;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;

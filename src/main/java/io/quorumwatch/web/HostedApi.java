@@ -1,7 +1,7 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

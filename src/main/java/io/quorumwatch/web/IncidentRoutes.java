@@ -3,7 +3,7 @@ package io.quorumwatch.web;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.IncidentBoard;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import io.quorumwatch.history.RecordView;
 import io.quorumwatch.history.RecordView.Outage;
 import io.quorumwatch.history.RecordView.Period;
 import io.quorumwatch.incident.activity.IncidentEvent;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;

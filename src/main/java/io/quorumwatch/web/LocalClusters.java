@@ -1,7 +1,7 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.health.ClusterSnapshot;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Map;

@@ -1,10 +1,10 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.logs.LogIntake;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.OnContext;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;

@@ -1,7 +1,7 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.logs.LogIntake;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;

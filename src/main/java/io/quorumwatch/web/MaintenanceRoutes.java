@@ -1,8 +1,8 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.maintenance.MaintenanceSchedule;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;

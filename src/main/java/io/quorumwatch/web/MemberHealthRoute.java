@@ -1,9 +1,9 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.JsonForm;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.state.MemberReadiness;
 import io.quorumwatch.state.Serving;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;

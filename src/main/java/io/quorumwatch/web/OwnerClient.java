@@ -1,7 +1,7 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.fleet.FleetView;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;

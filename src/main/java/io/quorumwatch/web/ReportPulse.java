@@ -2,10 +2,10 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.health.HealthSnapshot;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.LoopMonitor;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.Timers;
 import java.time.Duration;
 
 /**

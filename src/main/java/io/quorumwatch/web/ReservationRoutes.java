@@ -1,9 +1,9 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.PrivateJson;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.maintenance.ReservationRequest;
 import io.quorumwatch.maintenance.Reservations;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.json.JsonObject;

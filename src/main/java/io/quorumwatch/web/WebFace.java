@@ -2,10 +2,10 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.config.WebConfig.ServerTls;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.OnContext;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.VerticleBase;

@@ -1,11 +1,11 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.PrivateJson;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.maintenance.MaintenanceException;
 import io.quorumwatch.maintenance.MaintenanceManager;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;

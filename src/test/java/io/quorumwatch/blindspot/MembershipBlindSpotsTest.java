@@ -2,11 +2,11 @@ package io.quorumwatch.blindspot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.RecordingFiles;
+import io.quorumwatch.cli.replay.Replay;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.replay.RecordingFiles;
-import io.quorumwatch.replay.Replay;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;

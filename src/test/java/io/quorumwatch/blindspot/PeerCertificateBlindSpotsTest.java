@@ -2,9 +2,9 @@ package io.quorumwatch.blindspot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.Replay;
+import io.quorumwatch.cli.replay.Replayed;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.replay.Replay;
-import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness.Ended;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

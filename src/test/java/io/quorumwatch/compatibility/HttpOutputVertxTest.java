@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.Agent;
-import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.metrics.MeasuredVertx;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;
@@ -53,7 +54,7 @@ class HttpOutputVertxTest {
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         var registry = VertxMetrics.newRegistry();
-        vertx = VertxMetrics.builder(new VertxOptions(), registry).build();
+        vertx = MeasuredVertx.create(new VertxOptions(), registry);
         String yaml = Files.readString(Released.file("agent.yaml"))
                 .replace("directory: journal", "directory: " + directory.resolve("journal"))
                 // The release assumed this size. The mock's metrics list a third member, which now counts.

@@ -2,7 +2,6 @@ package io.quorumwatch.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.history.ClusterRecords;
 import io.quorumwatch.history.RecordFile;
 import io.quorumwatch.history.RecordView;
@@ -10,6 +9,7 @@ import io.quorumwatch.history.StatusStrip;
 import io.quorumwatch.incident.activity.ActivityFile;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.activity.IncidentEvent;
+import io.quorumwatch.internal.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

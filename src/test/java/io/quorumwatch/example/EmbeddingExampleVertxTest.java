@@ -9,7 +9,7 @@ import io.quorumwatch.AgentOptions;
 import io.quorumwatch.Agents;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
-import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;

@@ -3,12 +3,12 @@ package io.quorumwatch.health;
 import static io.quorumwatch.health.HealthScene.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ChunkedMap;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.internal.ChunkedMap;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.WatcherHeartbeat;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.recovery.LastKnownMembers;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.recovery.LastKnownMembers.Role;

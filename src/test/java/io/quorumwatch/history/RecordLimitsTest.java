@@ -2,7 +2,7 @@ package io.quorumwatch.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.recovery.LastKnownMembers;
 import java.io.IOException;
 import java.nio.file.Path;

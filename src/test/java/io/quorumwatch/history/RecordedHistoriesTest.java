@@ -3,10 +3,10 @@ package io.quorumwatch.history;
 import static io.quorumwatch.history.RecordedAgent.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.EtcdModel;
+import io.quorumwatch.cli.replay.ModelEvaluation;
 import io.quorumwatch.history.RecordView.Outage;
 import io.quorumwatch.history.RecordView.Uptime;
-import io.quorumwatch.replay.EtcdModel;
-import io.quorumwatch.replay.ModelEvaluation;
 import io.quorumwatch.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Path;

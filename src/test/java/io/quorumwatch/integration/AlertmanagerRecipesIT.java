@@ -4,6 +4,7 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Pods;
 import io.quorumwatch.testing.Waiting;
@@ -11,7 +12,6 @@ import io.quorumwatch.testing.process.AlertmanagerServer;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.RunningAgent;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonArray;

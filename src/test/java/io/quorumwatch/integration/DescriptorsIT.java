@@ -3,13 +3,13 @@ package io.quorumwatch.integration;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.lab.testbed.Descriptors;
 import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.RunningAgent;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package io.quorumwatch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.RunningAgent;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import java.io.File;

@@ -3,11 +3,11 @@ package io.quorumwatch.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.quorumwatch.cli.replay.GoldenFiles;
 import io.quorumwatch.lab.etcd.Etcd;
 import io.quorumwatch.lab.score.Report;
 import io.quorumwatch.lab.score.Score;
 import io.quorumwatch.lab.score.Truth;
-import io.quorumwatch.replay.GoldenFiles;
 import io.quorumwatch.testing.RecordingIndex;
 import java.io.IOException;
 import java.nio.file.Path;

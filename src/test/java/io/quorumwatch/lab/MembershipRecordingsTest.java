@@ -1,15 +1,15 @@
 package io.quorumwatch.lab;
 
-import static io.quorumwatch.replay.Replayed.END;
+import static io.quorumwatch.cli.replay.Replayed.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.cli.replay.Replay;
+import io.quorumwatch.cli.replay.Replayed;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.replay.Replay;
-import io.quorumwatch.replay.Replayed;
 import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,6 +1,7 @@
 package io.quorumwatch.lab;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.cli.replay.RecordingFiles;
 import io.quorumwatch.lab.score.Observed;
 import io.quorumwatch.lab.score.Replayed;
 import io.quorumwatch.lab.score.Score;
@@ -8,7 +9,6 @@ import io.quorumwatch.lab.score.Scorer;
 import io.quorumwatch.lab.score.Truth;
 import io.quorumwatch.lab.testbed.Commands;
 import io.quorumwatch.lab.testbed.Undo;
-import io.quorumwatch.replay.RecordingFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,11 +1,11 @@
 package io.quorumwatch.lab;
 
-import static io.quorumwatch.replay.Replayed.END;
+import static io.quorumwatch.cli.replay.Replayed.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.cli.replay.Replayed;
 import io.quorumwatch.lab.ZksyncChain.Situation;
-import io.quorumwatch.replay.Replayed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

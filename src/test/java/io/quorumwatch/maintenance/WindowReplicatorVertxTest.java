@@ -3,11 +3,11 @@ package io.quorumwatch.maintenance;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
+import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;

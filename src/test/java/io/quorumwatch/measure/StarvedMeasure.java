@@ -1,10 +1,10 @@
 package io.quorumwatch.measure;
 
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.Eventually;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonArray;

@@ -3,7 +3,6 @@ package io.quorumwatch.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -18,8 +17,8 @@ class EagerMetricsFactoryVertxTest {
     void eachInstanceReportsIntoItsOwnRegistry() throws Exception {
         PrometheusMeterRegistry firstRegistry = VertxMetrics.newRegistry();
         PrometheusMeterRegistry secondRegistry = VertxMetrics.newRegistry();
-        Vertx first = VertxMetrics.builder(new VertxOptions(), firstRegistry).build();
-        Vertx second = VertxMetrics.builder(new VertxOptions(), secondRegistry).build();
+        Vertx first = MeasuredVertx.create(new VertxOptions(), firstRegistry);
+        Vertx second = MeasuredVertx.create(new VertxOptions(), secondRegistry);
         try {
             second.eventBus().send("address", "message");
 

@@ -3,7 +3,6 @@ package io.quorumwatch.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.face.metrics.VertxMetrics;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -18,7 +18,6 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ThresholdOverride;
-import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.state.ClusterState;

@@ -10,8 +10,9 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.face.metrics.VertxMetrics;
 import io.quorumwatch.health.ClusterSnapshots;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.ScrapeRound;
@@ -20,8 +21,6 @@ import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -59,8 +58,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 class MetricsPageVertxTest {
 
     private final PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
-    private final Vertx vertx = VertxMetrics.builder(new VertxOptions().setWorkerPoolSize(1), registry)
-            .build();
+    private final Vertx vertx = MeasuredVertx.create(new VertxOptions().setWorkerPoolSize(1), registry);
     private final ClusterSnapshots snapshots = new ClusterSnapshots();
     private final MetricsBinder binder = new MetricsBinder(
             new MetricsLedger("0.1.0", "watcher-1", MetricsFeed.START, snapshots),

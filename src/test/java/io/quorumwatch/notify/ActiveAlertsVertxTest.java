@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.time.OnContext;
-import io.quorumwatch.time.VirtualTime;
+import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.internal.time.VirtualTime;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import org.junit.jupiter.api.AfterEach;

@@ -2,9 +2,9 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.EtcdModel;
+import io.quorumwatch.cli.replay.ModelEvaluation;
 import io.quorumwatch.notify.ModelReceiver.Message;
-import io.quorumwatch.replay.EtcdModel;
-import io.quorumwatch.replay.ModelEvaluation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

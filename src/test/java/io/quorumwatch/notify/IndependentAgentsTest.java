@@ -3,8 +3,8 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.replay.EtcdModel;
-import io.quorumwatch.replay.ModelEvaluation;
+import io.quorumwatch.cli.replay.EtcdModel;
+import io.quorumwatch.cli.replay.ModelEvaluation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -2,8 +2,8 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
-import io.quorumwatch.time.VirtualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.fleet.Observation;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.incident.journal.ClusterMemory;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;

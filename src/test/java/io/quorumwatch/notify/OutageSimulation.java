@@ -2,10 +2,10 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.EtcdModel;
+import io.quorumwatch.cli.replay.ModelEvaluation;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.incident.Readiness;
-import io.quorumwatch.replay.EtcdModel;
-import io.quorumwatch.replay.ModelEvaluation;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

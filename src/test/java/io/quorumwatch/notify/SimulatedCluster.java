@@ -13,7 +13,7 @@ import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.internal.ErrorBarrier;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.internal.BoundedMailClient;
+import io.quorumwatch.internal.time.SystemClock;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.SystemClock;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.time.VirtualTime;
+import io.quorumwatch.internal.time.VirtualTime;
 import io.vertx.core.Future;
 import java.io.Closeable;
 import java.io.IOException;

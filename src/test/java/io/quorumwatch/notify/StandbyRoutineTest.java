@@ -2,9 +2,9 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.EtcdModel;
+import io.quorumwatch.cli.replay.ModelEvaluation;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
-import io.quorumwatch.replay.EtcdModel;
-import io.quorumwatch.replay.ModelEvaluation;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;

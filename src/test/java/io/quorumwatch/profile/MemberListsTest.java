@@ -2,9 +2,9 @@ package io.quorumwatch.profile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.RecordedLook;
+import io.quorumwatch.cli.replay.RecordedPages;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.replay.RecordedLook;
-import io.quorumwatch.replay.RecordedPages;
 import io.quorumwatch.source.discovery.MemberReport;
 import io.quorumwatch.source.discovery.MemberTerms;
 import io.quorumwatch.source.exposition.ExpositionLimits;

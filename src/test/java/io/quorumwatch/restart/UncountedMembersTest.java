@@ -3,7 +3,7 @@ package io.quorumwatch.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
-import io.quorumwatch.replay.Replayed;
+import io.quorumwatch.cli.replay.Replayed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

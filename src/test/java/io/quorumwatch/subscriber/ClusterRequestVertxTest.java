@@ -2,10 +2,10 @@ package io.quorumwatch.subscriber;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.internal.time.Timers;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.OnContext;
-import io.quorumwatch.time.Timers;
-import io.quorumwatch.time.VirtualVertx;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.exposition.Page;
@@ -11,7 +12,6 @@ import io.quorumwatch.source.scrape.ClusterChecks;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.ScrapeSettings;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import java.time.Instant;
 

@@ -2,11 +2,11 @@ package io.quorumwatch.testing;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.cli.replay.RecordedLook;
+import io.quorumwatch.cli.replay.RecordedPages;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.replay.RecordedLook;
-import io.quorumwatch.replay.RecordedPages;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.ExpositionParser;
 import io.quorumwatch.source.exposition.Page;

@@ -3,11 +3,11 @@ package io.quorumwatch.web;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.RunningAgent;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import org.junit.jupiter.api.AfterEach;

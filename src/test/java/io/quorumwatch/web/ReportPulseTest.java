@@ -12,7 +12,7 @@ import io.quorumwatch.health.HealthLedger;
 import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.health.Saying;
-import io.quorumwatch.time.VirtualTime;
+import io.quorumwatch.internal.time.VirtualTime;
 import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;

@@ -2,7 +2,7 @@ package io.quorumwatch.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.simulate.Fault;
+import io.quorumwatch.cli.demo.simulation.Fault;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.AgentProcess;

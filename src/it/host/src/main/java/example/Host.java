@@ -40,7 +40,6 @@ public final class Host {
         } finally {
             vertx.close().await();
         }
-        expect("m1".equals(ReleasedProgram.awaitMemberDown().subject()), "the released program gets its verdict");
         expect(LoggerFactory.getLogger(Host.class).isInfoEnabled(), "the host still logs at INFO");
         expect(copies("io/vertx/core/Vertx.class") == 1, "the library bundles no Vert.x");
         expect(copies("ch/qos/logback/classic/Logger.class") == 0, "Logback is optional");

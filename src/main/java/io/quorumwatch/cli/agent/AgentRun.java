@@ -12,13 +12,13 @@ import io.quorumwatch.Agents;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.face.metrics.VertxMetrics;
-import io.quorumwatch.face.web.Routes;
 import io.quorumwatch.internal.VertxInternals;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.metrics.EagerMetricsFactory;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.time.SystemClock;
-import io.quorumwatch.wiring.AgentRuntime;
+import io.quorumwatch.runtime.AgentRuntime;
+import io.quorumwatch.web.RouteSet;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -99,7 +99,7 @@ public final class AgentRun {
     }
 
     /** Starts the agent and waits until it serves. */
-    public Agent start(AgentConfig config, Profiles profiles, List<Routes> routes)
+    public Agent start(AgentConfig config, Profiles profiles, List<RouteSet> routes)
             throws InvalidConfigException, InterruptedException {
         Agent starting = new Agent(config, registry, profiles, new SystemClock(), Agents.loadWebConfig(config), routes);
         deploy(starting, starting::shutDown, config);
@@ -107,7 +107,7 @@ public final class AgentRun {
     }
 
     /** Like {@link #start}, for the demo, whose reset needs more than the API of {@link Agent}. */
-    public AgentRuntime startRuntime(AgentConfig config, Profiles profiles, List<Routes> routes)
+    public AgentRuntime startRuntime(AgentConfig config, Profiles profiles, List<RouteSet> routes)
             throws InvalidConfigException, InterruptedException {
         AgentRuntime runtime =
                 new AgentRuntime(config, registry, profiles, new SystemClock(), Agents.loadWebConfig(config), routes);

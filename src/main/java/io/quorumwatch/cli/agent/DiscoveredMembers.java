@@ -2,12 +2,12 @@ package io.quorumwatch.cli.agent;
 
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.DiscoveryProblem;
 import io.quorumwatch.source.discovery.DiscoverySettings;
 import io.quorumwatch.source.discovery.MemberDiscovery;
-import io.quorumwatch.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quorumwatch.cli.agent;
 
 import io.quorumwatch.internal.VertxInternals;
-import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.internal.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.dns.AddressResolverOptions;
 import java.io.IOException;

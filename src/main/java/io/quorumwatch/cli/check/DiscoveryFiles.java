@@ -3,13 +3,13 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.DiscoveryFailure;
 import io.quorumwatch.source.discovery.DiscoveryProblem;
 import io.quorumwatch.source.discovery.FileDiscovery;
 import io.quorumwatch.source.discovery.Found;
 import io.quorumwatch.source.discovery.MemberTerms;
-import io.quorumwatch.time.SystemClock;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.quorumwatch.fleet.transport;
 
-import io.quorumwatch.time.OnContext;
+import io.quorumwatch.internal.time.OnContext;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;

@@ -2,7 +2,7 @@ package io.quorumwatch.fleet.transport;
 
 import io.quorumwatch.config.FleetConfig;
 import io.quorumwatch.fleet.transport.hazelcast.HazelcastTransport;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 
 /** Creates the transport, after checking for its optional dependency. */
 public final class FleetTransports {

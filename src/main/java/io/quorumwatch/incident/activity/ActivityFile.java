@@ -1,7 +1,7 @@
 package io.quorumwatch.incident.activity;
 
-import io.quorumwatch.disk.StateDirectory;
-import io.quorumwatch.disk.StateFile;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateFile;
 import java.io.IOException;
 
 /** Keeps an {@link IncidentActivity} in the journal directory. Blocks. */

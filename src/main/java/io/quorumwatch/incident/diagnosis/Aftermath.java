@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import java.util.List;

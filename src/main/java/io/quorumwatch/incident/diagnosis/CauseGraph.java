@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.evidence.CaseFile;

@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Restarts;

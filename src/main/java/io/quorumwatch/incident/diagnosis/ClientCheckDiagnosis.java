@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

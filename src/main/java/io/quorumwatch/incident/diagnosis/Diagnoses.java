@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ProfileNode;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;

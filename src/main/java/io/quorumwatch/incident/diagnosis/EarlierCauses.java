@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

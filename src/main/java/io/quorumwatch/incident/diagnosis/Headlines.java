@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ConditionText;
 import io.quorumwatch.catalogue.Texts;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;

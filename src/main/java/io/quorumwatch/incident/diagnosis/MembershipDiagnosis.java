@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.catalogue.SignalNames;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.LinkSource;
 import io.quorumwatch.catalogue.runbook.ActionSpec;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Step;

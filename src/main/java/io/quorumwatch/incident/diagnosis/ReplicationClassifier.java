@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.evidence.CaseFile;

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.UrlHost;

@@ -5,6 +5,7 @@ import static io.quorumwatch.desk.evidence.Fact.time;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

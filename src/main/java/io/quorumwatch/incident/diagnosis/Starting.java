@@ -8,7 +8,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

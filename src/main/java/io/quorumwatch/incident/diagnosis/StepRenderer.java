@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Restarts;
 import io.quorumwatch.catalogue.runbook.Runbook;

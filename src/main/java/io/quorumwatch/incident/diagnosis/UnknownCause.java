@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

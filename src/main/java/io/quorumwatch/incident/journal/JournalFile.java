@@ -2,7 +2,7 @@ package io.quorumwatch.incident.journal;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.internal.disk.FormatVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.disk.FormatVersion;
+import io.quorumwatch.internal.disk.FormatVersion;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorumwatch.incident.journal;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateDirectory;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -4,8 +4,8 @@ import static io.quorumwatch.incident.situation.Row.row;
 
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.incident.diagnosis.Candidate;
-import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.incident.situation.Row.Title;
 import java.util.List;
 import java.util.stream.Stream;

@@ -7,7 +7,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.incident.diagnosis.Cause;
+import io.quorumwatch.catalogue.runbook.Cause;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorumwatch.notify.alertmanager;
 
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.Stream;

@@ -2,12 +2,12 @@ package io.quorumwatch.notify.alertmanager;
 
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.internal.time.PauseDetector;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertTable;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryContext;
 import io.quorumwatch.notify.Outages;
-import io.quorumwatch.time.PauseDetector;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

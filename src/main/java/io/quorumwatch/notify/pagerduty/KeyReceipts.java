@@ -1,10 +1,10 @@
 package io.quorumwatch.notify.pagerduty;
 
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Receipts;
-import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.Objects;
 

@@ -5,7 +5,7 @@ import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.Terminology;
 import io.quorumwatch.catalogue.Topology;
-import io.quorumwatch.judge.JavaRules;
+import io.quorumwatch.watcher.rule.JavaRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;

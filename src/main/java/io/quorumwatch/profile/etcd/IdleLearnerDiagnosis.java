@@ -1,12 +1,12 @@
 package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.Truth;
-import io.quorumwatch.incident.diagnosis.Cause;
 import java.time.Instant;
 import java.util.List;
 

@@ -7,11 +7,11 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.judge.SignalPart;
 import io.quorumwatch.watcher.rule.ConcernRule;
+import io.quorumwatch.watcher.rule.Evidence;
+import io.quorumwatch.watcher.rule.SignalPart;
 import java.time.Instant;
 import java.util.List;
 

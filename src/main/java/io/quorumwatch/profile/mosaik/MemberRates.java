@@ -2,7 +2,7 @@ package io.quorumwatch.profile.mosaik;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.judge.RateWindow;
+import io.quorumwatch.watcher.rule.RateWindow;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.quorumwatch.profile.mosaik;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
-import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.Comparator;

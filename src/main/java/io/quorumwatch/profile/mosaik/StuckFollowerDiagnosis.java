@@ -2,13 +2,13 @@ package io.quorumwatch.profile.mosaik;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.incident.diagnosis.Cause;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Serving;
 import java.time.Duration;

@@ -5,10 +5,10 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.state.UnconfiguredPrimary;
 import io.quorumwatch.watcher.rule.ConcernRule;
+import io.quorumwatch.watcher.rule.Evidence;
 import java.time.Instant;
 import java.util.Map;
 

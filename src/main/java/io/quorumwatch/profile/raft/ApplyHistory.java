@@ -1,8 +1,8 @@
 package io.quorumwatch.profile.raft;
 
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.SelfReport;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

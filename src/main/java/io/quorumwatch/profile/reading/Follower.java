@@ -3,8 +3,8 @@ package io.quorumwatch.profile.reading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.source.scrape.Look;
-import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -2,9 +2,9 @@ package io.quorumwatch.profile.reading;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.profile.definition.LinkRule;
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

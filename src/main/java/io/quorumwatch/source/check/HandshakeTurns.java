@@ -1,7 +1,7 @@
 package io.quorumwatch.source.check;
 
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.SystemClock;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,11 +1,11 @@
 package io.quorumwatch.source.check;
 
 import io.quorumwatch.client.Endpoint;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Deadline;
-import io.quorumwatch.time.OwnTimeouts;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Deadline;
+import io.quorumwatch.internal.time.OwnTimeouts;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -2,7 +2,7 @@ package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import java.time.Duration;
 import java.util.List;
 

@@ -2,9 +2,9 @@ package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.client.KubernetesApi;
 import io.quorumwatch.config.KubernetesConfig;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;

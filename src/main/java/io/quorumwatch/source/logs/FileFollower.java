@@ -1,8 +1,8 @@
 package io.quorumwatch.source.logs;
 
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorumwatch.source.logs;
 
 import io.quorumwatch.config.MemberConfig.LogSource;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpClientAgent;

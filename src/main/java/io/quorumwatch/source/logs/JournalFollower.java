@@ -1,9 +1,9 @@
 package io.quorumwatch.source.logs;
 
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Retry;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Retry;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,6 +1,6 @@
 package io.quorumwatch.source.logs;
 
-import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateDirectory;
 import org.jspecify.annotations.Nullable;
 
 /**

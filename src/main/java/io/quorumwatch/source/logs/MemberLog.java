@@ -4,7 +4,7 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.LogSource;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

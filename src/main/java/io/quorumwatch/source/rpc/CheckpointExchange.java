@@ -1,8 +1,8 @@
 package io.quorumwatch.source.rpc;
 
-import io.quorumwatch.disk.StateFile;
 import io.quorumwatch.internal.Gzip;
-import io.quorumwatch.time.OnContext;
+import io.quorumwatch.internal.disk.StateFile;
+import io.quorumwatch.internal.time.OnContext;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

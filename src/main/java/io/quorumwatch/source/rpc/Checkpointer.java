@@ -1,11 +1,11 @@
 package io.quorumwatch.source.rpc;
 
-import io.quorumwatch.disk.DiskTrouble;
-import io.quorumwatch.disk.StateDirectory;
-import io.quorumwatch.disk.StateFile;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.disk.DiskTrouble;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateFile;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

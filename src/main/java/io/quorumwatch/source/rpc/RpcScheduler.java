@@ -1,6 +1,6 @@
 package io.quorumwatch.source.rpc;
 
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.time.OwnTimeouts;
+import io.quorumwatch.internal.time.OwnTimeouts;
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

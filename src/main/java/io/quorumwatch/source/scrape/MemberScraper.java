@@ -2,13 +2,13 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.check.HandshakeTurns;
 import io.quorumwatch.source.rpc.CheckpointExchange;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.OnContext;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.check.Runner;
-import io.quorumwatch.time.AgentClock;
 import java.time.Duration;
 import java.util.function.Supplier;
 

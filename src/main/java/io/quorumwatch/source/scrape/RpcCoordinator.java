@@ -1,6 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.exposition.Labels;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.Sample;
@@ -10,7 +11,6 @@ import io.quorumwatch.source.rpc.RpcResponse;
 import io.quorumwatch.source.rpc.RpcScheduler;
 import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.rpc.RpcTranscript;
-import io.quorumwatch.time.AgentClock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

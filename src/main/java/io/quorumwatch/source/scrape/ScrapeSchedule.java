@@ -1,13 +1,13 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
+import io.quorumwatch.internal.time.PollLoop;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.check.HandshakeTurns;
 import io.quorumwatch.source.check.Runner;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.LoopMonitor;
-import io.quorumwatch.time.PollLoop;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.time.Duration;

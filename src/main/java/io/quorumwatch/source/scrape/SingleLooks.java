@@ -2,9 +2,9 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.check.Runner;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

@@ -1,11 +1,11 @@
 package io.quorumwatch.state.picture;
 
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.picture.Leadership.Kind;
 import io.quorumwatch.state.picture.Leadership.Sign;
-import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;

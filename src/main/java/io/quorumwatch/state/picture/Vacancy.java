@@ -2,8 +2,8 @@ package io.quorumwatch.state.picture;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

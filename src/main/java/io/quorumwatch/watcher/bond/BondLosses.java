@@ -1,13 +1,13 @@
 package io.quorumwatch.watcher.bond;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.EventWindow;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.state.picture.LinkReport;
 import io.quorumwatch.state.picture.LinkState;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.EventWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -4,13 +4,13 @@ import static io.quorumwatch.catalogue.Condition.BOND_MISSING;
 
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
+import io.quorumwatch.watcher.rule.Evidence;
 import io.quorumwatch.watcher.rule.Rule;
 import java.time.Instant;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package io.quorumwatch.watcher.bond;
 
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.picture.Picture;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.quorumwatch.watcher.leader;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.judge.EventWindow;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.picture.Claim;
+import io.quorumwatch.watcher.rule.EventWindow;
 import java.time.Duration;
 import java.time.Instant;
 

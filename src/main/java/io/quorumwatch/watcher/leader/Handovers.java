@@ -1,11 +1,11 @@
 package io.quorumwatch.watcher.leader;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.Approval;
 import io.quorumwatch.state.picture.Claim;
-import io.quorumwatch.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

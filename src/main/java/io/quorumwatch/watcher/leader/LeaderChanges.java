@@ -2,10 +2,10 @@ package io.quorumwatch.watcher.leader;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.EventWindow;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.watcher.rule.EventWindow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

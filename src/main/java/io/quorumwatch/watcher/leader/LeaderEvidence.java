@@ -4,10 +4,10 @@ import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.state.picture.Leadership;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Vacancy;
+import io.quorumwatch.watcher.rule.Evidence;
 import java.util.Objects;
 
 /** The evidence that {@link LeaderAbsent} and {@link LeaderMultiple} share. */

@@ -4,12 +4,12 @@ import static io.quorumwatch.catalogue.Condition.OUTAGES_REPEATED;
 
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.judge.ClusterView;
-import io.quorumwatch.judge.Evidence;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ProvenDowntime;
 import io.quorumwatch.state.RestartDowntime;
 import io.quorumwatch.state.ServiceTimeline;
+import io.quorumwatch.watcher.rule.Evidence;
 import io.quorumwatch.watcher.rule.Rule;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,11 +4,11 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.judge.ConcernWatcher;
-import io.quorumwatch.judge.ProfileRules;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.watcher.rule.ConcernWatcher;
+import io.quorumwatch.watcher.rule.ProfileRules;
 import io.quorumwatch.watcher.rule.RuleSet;
 import java.util.List;
 

@@ -2,11 +2,11 @@ package io.quorumwatch.watcher.round;
 
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.judge.MemberView.Sight;
 import io.quorumwatch.state.picture.Voters;
-import io.quorumwatch.time.Instants;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.quorumwatch.watcher.round;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.judge.Evidence;
+import io.quorumwatch.watcher.rule.Evidence;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

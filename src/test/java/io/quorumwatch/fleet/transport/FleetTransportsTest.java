@@ -3,7 +3,7 @@ package io.quorumwatch.fleet.transport;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.FleetConfig;
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Vertx;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -7,7 +7,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

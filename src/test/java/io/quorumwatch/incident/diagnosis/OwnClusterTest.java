@@ -2,8 +2,8 @@ package io.quorumwatch.incident.diagnosis;
 
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.incident.diagnosis.Cause.NETWORK_PARTITION;
-import static io.quorumwatch.incident.diagnosis.Cause.WRONG_GROUP;
+import static io.quorumwatch.catalogue.runbook.Cause.NETWORK_PARTITION;
+import static io.quorumwatch.catalogue.runbook.Cause.WRONG_GROUP;
 
 import io.quorumwatch.bus.Signal;
 import org.junit.jupiter.api.Test;

@@ -2,8 +2,8 @@ package io.quorumwatch.incident.diagnosis;
 
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_STOPPED;
-import static io.quorumwatch.incident.diagnosis.Cause.PLANNED_WORK;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_STOPPED;
+import static io.quorumwatch.catalogue.runbook.Cause.PLANNED_WORK;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.runbook.Cause;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_NEVER_JOINED;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_STOPPED;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_NEVER_JOINED;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_STOPPED;
 
 import io.quorumwatch.bus.Signal;
 import org.junit.jupiter.api.Test;

@@ -3,8 +3,8 @@ package io.quorumwatch.incident.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.incident.diagnosis.Cause.NETWORK_PARTITION;
-import static io.quorumwatch.incident.diagnosis.Cause.WRONG_GROUP;
+import static io.quorumwatch.catalogue.runbook.Cause.NETWORK_PARTITION;
+import static io.quorumwatch.catalogue.runbook.Cause.WRONG_GROUP;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.EventKind;

@@ -3,13 +3,14 @@ package io.quorumwatch.incident.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_RESTARTED;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_STOPPED;
-import static io.quorumwatch.incident.diagnosis.Cause.NETWORK_PARTITION;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_RESTARTED;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_STOPPED;
+import static io.quorumwatch.catalogue.runbook.Cause.NETWORK_PARTITION;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Step;
 import java.util.List;
 import java.util.Map;

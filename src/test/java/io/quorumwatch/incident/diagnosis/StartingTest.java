@@ -3,10 +3,10 @@ package io.quorumwatch.incident.diagnosis;
 import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.POSSIBLE;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_FROZEN;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_NEVER_JOINED;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_STARVED;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_STOPPED;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_FROZEN;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_NEVER_JOINED;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_STARVED;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_STOPPED;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Signal;

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.restart.DcsHealth;

@@ -1,7 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import static io.quorumwatch.bus.Likelihood.LIKELY;
-import static io.quorumwatch.incident.diagnosis.Cause.MEMBER_FROZEN;
+import static io.quorumwatch.catalogue.runbook.Cause.MEMBER_FROZEN;
 
 import io.quorumwatch.bus.Signal;
 import org.junit.jupiter.api.Test;

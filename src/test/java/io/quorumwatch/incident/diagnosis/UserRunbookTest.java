@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ProfileFiles;

@@ -4,11 +4,11 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Addresses;
-import io.quorumwatch.disk.StateDirectories;
 import io.quorumwatch.health.SetClock;
+import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.VirtualVertx;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.disk.StateDirectories;
-import io.quorumwatch.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

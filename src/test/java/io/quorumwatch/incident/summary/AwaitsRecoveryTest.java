@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
-import io.quorumwatch.replay.Replayed;
+import io.quorumwatch.cli.replay.Replayed;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.Agent;
 import io.quorumwatch.Agents;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.face.metrics.VertxMetrics;
+import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.FreePorts;

@@ -11,7 +11,7 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.Scope;
-import io.quorumwatch.kubernetes.Coverage;
+import io.quorumwatch.guard.Coverage;
 import io.quorumwatch.testing.process.Programs;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AgentProcess;
@@ -15,7 +16,6 @@ import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.Programs;
 import io.quorumwatch.testing.process.RunningAgent;
 import io.quorumwatch.testing.process.WorkDirectory;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;

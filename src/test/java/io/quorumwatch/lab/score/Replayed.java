@@ -5,15 +5,15 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.cli.replay.AdviceChange;
+import io.quorumwatch.cli.replay.RecordingFiles;
+import io.quorumwatch.cli.replay.Replay;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.lab.score.Observed.Advice;
 import io.quorumwatch.lab.score.Observed.IncidentChange;
 import io.quorumwatch.lab.score.Observed.Status;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.replay.AdviceChange;
-import io.quorumwatch.replay.RecordingFiles;
-import io.quorumwatch.replay.Replay;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -51,12 +51,12 @@ public final class Replayed {
 
     public static Observed observe(Path recording, Truth truth, int lagging) throws IOException {
         List<ClusterConfig> clusters = TestClusters.load(recording.resolve(RecordingFiles.CONFIG));
-        var checked = io.quorumwatch.replay.Replayed.checkedWithoutLogs(recording);
+        var checked = io.quorumwatch.cli.replay.Replayed.checkedWithoutLogs(recording);
         TrialTrace trace = checked.isPresent()
                 ? SHARED.get(recording)
                 : new TrialTrace(truth.writes().keySet());
-        var results =
-                checked.orElseGet(() -> io.quorumwatch.replay.Replayed.of(recording, tracedReplay(clusters, trace)));
+        var results = checked.orElseGet(
+                () -> io.quorumwatch.cli.replay.Replayed.of(recording, tracedReplay(clusters, trace)));
 
         List<Status> health = new ArrayList<>();
         results.health()

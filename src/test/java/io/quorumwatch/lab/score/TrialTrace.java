@@ -1,8 +1,8 @@
 package io.quorumwatch.lab.score;
 
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.cli.replay.SentMessage;
 import io.quorumwatch.lab.score.Observed.Status;
-import io.quorumwatch.replay.SentMessage;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Serving;
 import java.time.Instant;

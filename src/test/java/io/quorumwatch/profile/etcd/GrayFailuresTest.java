@@ -1,14 +1,14 @@
 package io.quorumwatch.profile.etcd;
 
-import static io.quorumwatch.replay.Replayed.END;
+import static io.quorumwatch.cli.replay.Replayed.END;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.cli.replay.Replayed;
 import io.quorumwatch.incident.TestAdvice;
-import io.quorumwatch.replay.Replayed;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;

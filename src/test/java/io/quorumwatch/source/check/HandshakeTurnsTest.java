@@ -2,10 +2,10 @@ package io.quorumwatch.source.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.source.check.HandshakeTurns.Purpose;
 import io.quorumwatch.source.check.HandshakeTurns.Turn;
-import io.quorumwatch.time.Alarm;
-import io.quorumwatch.time.VirtualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;

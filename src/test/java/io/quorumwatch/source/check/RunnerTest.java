@@ -2,8 +2,8 @@ package io.quorumwatch.source.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.Timers;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.internal.time.SystemClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.Pods;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;

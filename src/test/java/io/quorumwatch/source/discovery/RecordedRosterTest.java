@@ -2,12 +2,12 @@ package io.quorumwatch.source.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.cli.replay.RecordedScrapes;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.replay.RecordedScrapes;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
 import java.util.List;

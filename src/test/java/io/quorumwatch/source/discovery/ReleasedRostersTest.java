@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.MemberReport.Listed;

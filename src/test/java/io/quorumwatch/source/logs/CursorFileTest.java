@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.MemberConfig.LogSource;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quorumwatch.source.logs;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;

@@ -3,8 +3,8 @@ package io.quorumwatch.source.logs;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.VirtualTime;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;

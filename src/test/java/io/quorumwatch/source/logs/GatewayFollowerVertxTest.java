@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.MemberConfig.LogSource;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;

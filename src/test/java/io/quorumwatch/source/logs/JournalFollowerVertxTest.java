@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static io.quorumwatch.source.logs.Following.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.disk.StateDirectories;
+import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.ChildProcess;
 import io.quorumwatch.testing.process.FreePorts;

@@ -2,7 +2,7 @@ package io.quorumwatch.source.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.time.AgentClock;
+import io.quorumwatch.internal.time.AgentClock;
 import java.time.Instant;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

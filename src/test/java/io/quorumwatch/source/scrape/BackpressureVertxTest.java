@@ -3,12 +3,12 @@ package io.quorumwatch.source.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;

@@ -3,9 +3,9 @@ package io.quorumwatch.source.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.source.check.HandshakeTurns;
 import io.quorumwatch.testing.TestClusters;
-import io.quorumwatch.time.VirtualTime;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

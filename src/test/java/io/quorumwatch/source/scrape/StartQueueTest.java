@@ -2,7 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.time.VirtualTime;
+import io.quorumwatch.internal.time.VirtualTime;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

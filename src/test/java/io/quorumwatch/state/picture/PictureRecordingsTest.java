@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorumwatch.cli.replay.RecordingFiles;
+import io.quorumwatch.cli.replay.Replay;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.replay.RecordingFiles;
-import io.quorumwatch.replay.Replay;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;

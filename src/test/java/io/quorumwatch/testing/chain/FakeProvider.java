@@ -1,7 +1,7 @@
 package io.quorumwatch.testing.chain;
 
-import io.quorumwatch.time.AgentClock;
-import io.quorumwatch.time.SystemClock;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.SystemClock;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

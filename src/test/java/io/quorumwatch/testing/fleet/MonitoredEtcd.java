@@ -2,6 +2,7 @@ package io.quorumwatch.testing.fleet;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.AlertmanagerServer;
@@ -9,7 +10,6 @@ import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.TcpProxy;
 import io.quorumwatch.testing.process.WorkDirectory;
-import io.quorumwatch.time.SystemClock;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.json.JsonObject;

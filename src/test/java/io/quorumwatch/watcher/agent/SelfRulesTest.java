@@ -9,7 +9,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.judge.ConcernJudge;
+import io.quorumwatch.watcher.rule.ConcernJudge;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

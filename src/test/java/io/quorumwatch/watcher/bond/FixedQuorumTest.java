@@ -7,7 +7,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.judge.Scene;
+import io.quorumwatch.watcher.rule.Scene;
 import org.junit.jupiter.api.Test;
 
 /** Where no leader commits without a majority, one that commits proves that there is one, whoever is configured. */

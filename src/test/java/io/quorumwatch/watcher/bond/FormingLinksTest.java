@@ -6,7 +6,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.judge.Scene;
+import io.quorumwatch.watcher.rule.Scene;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

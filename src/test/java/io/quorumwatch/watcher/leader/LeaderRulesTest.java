@@ -10,7 +10,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.judge.Scene;
+import io.quorumwatch.watcher.rule.Scene;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

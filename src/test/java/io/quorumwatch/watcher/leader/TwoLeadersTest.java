@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.judge.Scene;
+import io.quorumwatch.watcher.rule.Scene;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 

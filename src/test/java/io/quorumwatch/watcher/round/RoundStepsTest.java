@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.judge.Evidence;
+import io.quorumwatch.watcher.rule.Evidence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.time.Instants;
+import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;

@@ -11,7 +11,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.judge.Scene;
+import io.quorumwatch.watcher.rule.Scene;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,0 @@
-/** Answers a profile's questions from a cluster snapshot. It keeps no state, and runs only on request. */
-@NullMarked
-package io.quorumwatch.answer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,61 @@
+package io.quorumwatch.cli.replay;
+
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.notify.SlackPreview;
+import io.quorumwatch.notify.SteppedClock;
+import io.quorumwatch.state.WaitResults;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+/** The notifier of a replay, with its clock and timers in virtual time. */
+final class ReplayedNotifier {
+
+    /** Enough for a message that was due when the recording ended. */
+    private static final Duration FLUSH = Duration.ofSeconds(2);
+
+    private final Map<String, Incident> latest = new HashMap<>();
+    private final SteppedClock clock;
+    private final SlackPreview slack;
+
+    ReplayedNotifier(Instant start, Consumer<? super SentMessage> messages) {
+        clock = new SteppedClock(start);
+        slack = new SlackPreview(clock, clock, message -> messages.accept(sent(message)));
+    }
+
+    void watch(List<WatchPlan> plans) {
+        slack.watch(plans);
+    }
+
+    void accept(Incident incident) {
+        advanceTo(incident.at());
+        latest.put(incident.watched(), incident);
+        slack.update(incident);
+    }
+
+    void accept(WaitResults waits) {
+        slack.update(waits);
+    }
+
+    void advanceTo(Instant time) {
+        clock.advanceTo(time);
+    }
+
+    void finish() {
+        advanceTo(clock.wall().plus(FLUSH));
+    }
+
+    private SentMessage sent(SlackPreview.Message message) {
+        return new SentMessage(
+                clock.wall(),
+                message.cluster(),
+                message.text(),
+                Objects.requireNonNull(latest.get(message.cluster())),
+                message.reason());
+    }
+}

@@ -1,9 +1,0 @@
-/**
- * What everybody needs who keeps something on disk. Blocks; never used on an event loop.
- *
- * <p>Stands below everything, like {@link io.quorumwatch.time}.
- */
-@NullMarked
-package io.quorumwatch.disk;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,138 @@
+package io.quorumwatch.watcher.lag;
+
+import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
+
+import io.quorumwatch.bus.Figures;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.judge.ClusterView;
+import io.quorumwatch.judge.Findings;
+import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.state.picture.Claim;
+import io.quorumwatch.watcher.rule.Evidence;
+import io.quorumwatch.watcher.rule.Rule;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * True when the leader and a majority have restarted, and stay below the commit index that they had. Such a cluster looks healthy otherwise.
+ *
+ * <p>A follower that has less than before its restart catches up. A leader has all that was ever committed (Raft's leader completeness), so
+ * if it has less, another history has begun.
+ */
+final class HistoryLost implements Rule {
+
+    /** The loss may have been intended, so it is reported only for as long as an index that fell. */
+    private static final Duration REPORTED_FOR = Falls.MOST;
+
+    private static final String INDEX_BEFORE = "commit_index_before";
+
+    private static final String IDENTITY_CHANGED = "identity_changed";
+
+    private static final String MEMBERS = "members";
+
+    /** The restarted members that have not reached their former index again. */
+    private final Map<String, FormerIndex> former = new TreeMap<>();
+
+    /** How often each of them has advanced as the leader. */
+    private final Map<String, Integer> advances = new HashMap<>();
+
+    @Override
+    public void evaluate(Instant now, ClusterView view, Findings findings) {
+        MemberView leader = view.singleLeader(now);
+        if (leader == null) {
+            findings.reportUnknown(HISTORY_LOST, null, Followers.noLeader(now, view), Map::of);
+            return;
+        }
+        FormerIndex had = former.get(leader.name());
+        if (Double.isNaN(index(leader))) {
+            findings.reportUnknown(HISTORY_LOST, null, UnknownReason.NO_SIGNAL, Map::of);
+        } else if (had == null || !view.isMajority(member -> former.containsKey(member.name()))) {
+            findings.reportFalse(HISTORY_LOST, null, Map::of);
+        } else if (index(leader) == 0 || (!had.identityChanged() && mayAwaitFirstCommit(leader, now, view))) {
+            // What a new process shows until its first commit is on the disk.
+            findings.reportUnknown(HISTORY_LOST, null, UnknownReason.NO_COMMIT_YET, Map::of);
+        } else {
+            findings.reportTrue(HISTORY_LOST, null, now, () -> evidence(leader, had));
+        }
+    }
+
+    /** The commit index is not synced to disk. After a restart it is too low until the leader's first entry is on a majority of disks. */
+    private boolean mayAwaitFirstCommit(MemberView leader, Instant now, ClusterView view) {
+        return advances.getOrDefault(leader.name(), 0) < DiskSync.PROVING_ADVANCES
+                && (Objects.equals(leader.observed().status().healthy(), false)
+                        || view.count(member ->
+                                        member.seen(now) && DiskSync.mayDelayGauges(member.signals(), view.plan()))
+                                > 0);
+    }
+
+    private Map<String, Object> evidence(MemberView leader, FormerIndex had) {
+        return new Evidence()
+                .with(Figures.LEADER, leader.name())
+                .with(MEMBERS, List.copyOf(former.keySet()))
+                .number("commit_index", index(leader))
+                .number(INDEX_BEFORE, had.index())
+                .with(IDENTITY_CHANGED, had.identityChanged())
+                .with(Figures.STANDS_UNTIL, had.until())
+                .get();
+    }
+
+    private static double index(MemberView member) {
+        double committed = member.signals().get(Signal.COMMIT_INDEX);
+        double applied = member.signals().get(Signal.APPLIED_INDEX);
+        return applied > committed ? applied : committed;
+    }
+
+    @Override
+    public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
+        Instant now = reading.answeredAt();
+        MemberReading before = member.pageBefore();
+        if (reading.restarted() && before != null && before.signals().has(Signal.COMMIT_INDEX)) {
+            boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
+            former.putIfAbsent(
+                    member.name(),
+                    new FormerIndex(
+                            before.signals().get(Signal.COMMIT_INDEX), now.plus(REPORTED_FOR), identityChanged));
+        }
+        advances.keySet().retainAll(former.keySet());
+        if (reading.restarted() || Claim.of(reading.signals()).isFollower()) {
+            advances.remove(member.name());
+        } else if (reading.seen() && member.observed().increase(Signal.COMMIT_INDEX) > 0) {
+            advances.merge(member.name(), 1, Integer::sum);
+        }
+        FormerIndex had = former.get(member.name());
+        if (had != null && (index(member) >= had.index() || now.isAfter(had.until()))) {
+            former.remove(member.name());
+        }
+    }
+
+    @Override
+    public void onPlanChange(WatchPlan changed, Set<String> members) {
+        former.keySet().retainAll(members);
+    }
+
+    @Override
+    public void restore(Verdict before, Instant now) {
+        Instant until = before.standsUntil(now.plus(REPORTED_FOR));
+        if (HISTORY_LOST.isOf(before) && until != null) {
+            FormerIndex left = new FormerIndex(
+                    before.number(INDEX_BEFORE),
+                    until,
+                    Boolean.TRUE.equals(before.evidence().get(IDENTITY_CHANGED)));
+            before.texts(MEMBERS).forEach(member -> former.put(member, left));
+        }
+    }
+
+    /** What a member had committed before its restart, and until when that is held against it. */
+    private record FormerIndex(double index, Instant until, boolean identityChanged) {}
+}

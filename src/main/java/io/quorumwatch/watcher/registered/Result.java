@@ -1,0 +1,25 @@
+package io.quorumwatch.watcher.registered;
+
+import io.quorumwatch.bus.UnknownReason;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of one call of a watcher.
+ *
+ * @param unknown why there is no answer; null if there is one
+ */
+record Result(boolean holds, @Nullable UnknownReason unknown, Map<String, Object> evidence) {
+
+    static final Result NONE = new Result(false, UnknownReason.NOT_LOOKED_YET, Map.of());
+
+    static Result of(@Nullable Boolean holds, Map<String, Object> evidence) {
+        return holds == null
+                ? new Result(false, UnknownReason.UNDETERMINED, evidence)
+                : new Result(holds, null, evidence);
+    }
+
+    static Result failed(String error) {
+        return new Result(false, UnknownReason.RULE_FAILED, Map.of("error", "the watcher " + error));
+    }
+}

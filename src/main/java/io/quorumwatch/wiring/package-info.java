@@ -1,8 +1,0 @@
-/**
- * Builds the agent's verticles, starts them in order, reloads them and stops them in reverse. Begin with
- * {@link io.quorumwatch.wiring.AgentRuntime}. This package is internal.
- */
-@NullMarked
-package io.quorumwatch.wiring;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,229 @@
+package io.quorumwatch.cli.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.blindspot.BlindSpots;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.testing.CustomProfiles;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The ways to write Patroni's settings, on made-up responses of the primary a and the replica b. */
+@Tag("slow")
+class PatroniSettingsTest {
+
+    private static final String STREAMING = "'replication_state': 'streaming', 'patroni': {'name': 'b'}";
+
+    private String replication = "[{'sync_state': 'quorum'}]";
+    private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+    private final VirtualWatch watch = new VirtualWatch(
+            CustomProfiles.cluster(
+                    "extends: patroni",
+                    "members: [{name: a, metrics: 'http://a:1'}, {name: b, metrics: 'http://b:1'}]"),
+            now,
+            any -> FamilyFilter.NONE);
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            'ttl': 30                                                 | 'tags': {}                                              | tolerated        | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': 0}                        | no-successor     | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': '0'}                      | no-successor     | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': 2}                        | tolerated        | tolerated
+            'ttl': 30                                                 | 'tags': {'failover_priority': 0, 'nofailover': false}   | tolerated        | tolerated
+            'ttl': 30                                                 | 'watchdog_failed': true                                 | no-successor     | tolerated
+            'synchronous_mode_strict': true                           | 'tags': {}                                              | tolerated        | tolerated
+            'synchronous_mode': 'on'                                  | 'tags': {}                                              | no-successor     | tolerated
+            'synchronous_mode': true                                  | 'sync_standby': true                                    | tolerated        | tolerated
+            'synchronous_mode': 'off', 'synchronous_mode_strict': 1   | 'tags': {}                                              | tolerated        | tolerated
+            'synchronous_mode': 'quorum', 'synchronous_mode_strict': 'on' | 'quorum_standby': true                              | needed-to-commit | needed-to-commit
+            """)
+    void decidesEachRestart(String config, String replica, String ofPrimary, String ofReplica) {
+        run(config, "", STREAMING + ", " + replica);
+
+        assertThat(advice("a").reason().word()).isEqualTo(ofPrimary);
+        assertThat(advice("b").reason().word()).isEqualTo(ofReplica);
+    }
+
+    @Test
+    void aPausedPrimaryDistinguishesPatroniFromPostgres() {
+        run("'pause': true", ", 'pause': true", STREAMING);
+
+        assertThat(advice("a").safe()).isFalse();
+        assertThat(advice("a").message()).contains("To restart only Patroni, stay paused", "PostgreSQL or the host");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2.1.7, UNKNOWN", "3.0.2, UNKNOWN", "3.0.4, PENDING", "3.1.2, PENDING"})
+    void onlyANewVersionShowsThatAReplicaDoesNotStream(String version, VerdictState expected) {
+        run("'ttl': 30", "", "'patroni': {'version': '" + version + "'}");
+
+        assertThat(watch.snapshot().verdicts())
+                .filteredOn(
+                        verdict -> verdict.condition().equals("replica-not-streaming") && "b".equals(verdict.subject()))
+                .singleElement()
+                .satisfies(verdict -> assertThat(verdict.state()).isEqualTo(expected));
+    }
+
+    @Test
+    void anOldVersionIsABlindSpot() {
+        run("'ttl': 30", "", "'patroni': {'version': '3.0.2'}");
+
+        assertThat(BlindSpots.ofVerdicts(
+                        watch.clusterState().plan(), watch.snapshot().verdicts(), Map.of()))
+                .anyMatch(spot -> spot.remedy().contains("3.0.4"));
+        assertThat(advice("a").safe()).isFalse();
+    }
+
+    /** Each history lists the received and the replayed position, scrape by scrape. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            9/9 9/9 9/9         | false | false | keep serving
+            20/10 30/20 40/30   | false | false | keep serving
+            9/9 9/9 10/9        | false | false | Replay stands still on b
+            10/9 10/9 10/9      | false | false | Replay stands still on b
+            20/9 20/9 20/15     | false | false | keep serving
+            20/9                | false | false | Retry after the next scrape
+            9/9 9/9 9/9         | true  | false | resume it if it is paused
+            20/9 20/9 20/9      | false | true  | is eligible
+            """)
+    void aSuccessorIsJudgedByItsProgress(String history, boolean paused, boolean nofailover, String expected) {
+        for (String step : history.split(" ", -1)) {
+            String[] positions = step.split("/", -1);
+            now = now.plusSeconds(1);
+            scrape(
+                    "a",
+                    "",
+                    "'role': 'primary', 'xlog': {'location': %s}, 'patroni': {'name': 'a'}".formatted(positions[0]));
+            scrape(
+                    "b",
+                    "",
+                    "'role': 'replica', 'xlog': {'received_location': %s, 'replayed_location': %s, 'paused': %s}, 'tags': {'nofailover': %s}, %s"
+                            .formatted(positions[0], positions[1], paused, nofailover, STREAMING));
+        }
+
+        assertThat(advice("a").explanation()).contains(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1048576, no-successor", "9000000, tolerated"})
+    void aSuccessorMustBeWithinTheLagThatPatroniAllows(int limit, String reason) {
+        String config = "'maximum_lag_on_failover': " + limit;
+        for (int second = 1; second <= 3; second++) {
+            now = now.plusSeconds(1);
+            int received = second * 4_000_000;
+            scrape(
+                    "a",
+                    config,
+                    "'role': 'primary', 'xlog': {'location': %d}, 'patroni': {'name': 'a'}"
+                            .formatted(received + 8_000_000));
+            scrape(
+                    "b",
+                    config,
+                    "'role': 'replica', 'xlog': {'received_location': %1$d, 'replayed_location': %1$d}, %2$s"
+                            .formatted(received, STREAMING));
+        }
+
+        assertThat(advice("a").reason().word()).isEqualTo(reason);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            off | b            | sync   | async     | needed-to-commit
+            off | 2 (b, c)     | sync   | sync      | needed-to-commit
+            off | b, c         | sync   | potential | tolerated
+            off | c            | async  | sync      | tolerated
+            off | ANY 1 (b)    | quorum | async     | needed-to-commit
+            off | ANY 1 (b, c) | quorum | quorum    | tolerated
+            off | ANY 2 (b, c) | quorum | quorum    | needed-to-commit
+            on  | b            | sync   | async     | tolerated
+            """)
+    void aStandbyThatCommitsWaitForNeedsAReplacement(String mode, String names, String ofB, String ofC, String reason) {
+        replication = "[" + standby("b", ofB) + ", " + standby("c", ofC) + "]";
+        run(
+                "'synchronous_mode': '%s', 'postgresql': {'parameters': {'synchronous_standby_names': '%s'}}"
+                        .formatted(mode, names),
+                "",
+                STREAMING);
+
+        assertThat(advice("b").reason().word()).isEqualTo(reason);
+
+        replication = "[" + standby("b", "async") + "]";
+        run("'ttl': 30", "", STREAMING);
+        assertThat(advice("b").safe()).as("once the setting is gone").isTrue();
+    }
+
+    /** Patroni before 3.2 reports no name. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            off | sync  | async     | needed-to-commit
+            off | async | sync      | needed-to-commit
+            off | sync  | potential | tolerated
+            off | async | async     | tolerated
+            on  | sync  | async     | tolerated
+            """)
+    void aStandbyWithoutANameMayBeTheOneThatCommitsWaitFor(String mode, String ofB, String ofC, String reason) {
+        replication = "[" + standby("b", ofB) + ", " + standby("c", ofC) + "]";
+        run(
+                "'synchronous_mode': '" + mode + "'",
+                "",
+                "'replication_state': 'streaming', 'patroni': {'version': '3.1.2'}");
+
+        assertThat(advice("b").reason().word()).isEqualTo(reason);
+    }
+
+    private static String standby(String name, String syncState) {
+        return "{'application_name': '%s', 'state': 'streaming', 'sync_state': '%s'}".formatted(name, syncState);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"max_connections, 150, false", "max_connections, 90, true", "shared_buffers, 150, true"})
+    void replicasApplyARaisedLimitFirst(String setting, int value, boolean primaryMayGoFirst) {
+        String pending =
+                ", 'pending_restart_reason': {'%s': {'old_value': '100', 'new_value': '%d'}}".formatted(setting, value);
+        run("'ttl': 30", pending, STREAMING + pending);
+        assertThat(advice("a").safe()).isEqualTo(primaryMayGoFirst);
+        assertThat(advice("b").safe()).isTrue();
+
+        run("'ttl': 30", pending, STREAMING);
+        assertThat(advice("a").safe()).isTrue();
+    }
+
+    private RestartAdvice advice(String node) {
+        return RestartAdvice.of(watch.snapshot(), node, now);
+    }
+
+    private void run(String config, String primary, String replica) {
+        for (int second = 0; second < 5; second++) {
+            now = now.plusSeconds(1);
+            scrape(
+                    "a",
+                    config,
+                    "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'replication': "
+                            + replication + primary);
+            scrape(
+                    "b",
+                    config,
+                    "'role': 'replica', 'xlog': {'received_location': 9, 'replayed_location': 9}, " + replica);
+        }
+    }
+
+    private void scrape(String node, String config, String status) {
+        Map<String, JsonResponse> responses = Map.of(
+                "status", json("'state': 'running', 'timeline': 1, 'dcs_last_seen': 1, " + status),
+                "config", json(config),
+                "liveness", json(""));
+        watch.look(RecordedLooks.of(1, now, now, node, null, 200, "", false, null, responses));
+    }
+
+    private static JsonResponse json(String fields) {
+        return JsonResponse.of(200, ByteBuffer.wrap(("{" + fields.replace('\'', '"') + "}").getBytes(UTF_8)));
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.cli.replay;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.disk;
-
-import org.jspecify.annotations.NullMarked;

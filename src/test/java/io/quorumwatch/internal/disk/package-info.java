@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.internal.disk;
+
+import org.jspecify.annotations.NullMarked;

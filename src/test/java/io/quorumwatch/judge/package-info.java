@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.judge;
-
-import org.jspecify.annotations.NullMarked;

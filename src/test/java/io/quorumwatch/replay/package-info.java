@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.replay;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,14 @@
+package io.quorumwatch.runtime;
+
+import io.quorumwatch.fleet.FleetCoordinator;
+import io.quorumwatch.notify.DeliveryGate;
+
+/** Gives simulations the parts that connect an agent to its fleet. */
+public final class FleetWiring {
+
+    private FleetWiring() {}
+
+    public static DeliveryGate gate(FleetCoordinator coordinator) {
+        return new FleetGate(coordinator);
+    }
+}

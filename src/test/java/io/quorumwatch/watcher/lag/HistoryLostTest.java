@@ -1,0 +1,106 @@
+package io.quorumwatch.watcher.lag;
+
+import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.watcher.rule.Scene;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A cluster that is started over empty directories elects a leader and takes writes as if nothing had happened. */
+class HistoryLostTest {
+
+    private final Scene scene = Scene.cluster(3);
+
+    @BeforeEach
+    void muchIsCommitted() {
+        scene.all(actor -> actor.commitIndex(50_000));
+        scene.run(10);
+    }
+
+    @Test
+    void aClusterThatComesBackEmptyWarnsForAQuarterOfAnHour() {
+        comeBackWith(8, 1, 2, 3);
+        scene.expectFiring(HISTORY_LOST, Severity.WARNING);
+        assertThat(scene.verdict(HISTORY_LOST).evidence()).containsEntry("commit_index_before", 50_010L);
+        scene.run(14 * 60);
+        scene.expect(HISTORY_LOST, VerdictState.FIRING);
+        scene.run(60);
+        scene.expect(HISTORY_LOST, VerdictState.OK);
+    }
+
+    @Test
+    void anotherRestartEndsItOnlyOverTheOldDirectories() {
+        comeBackWith(8, 1, 2, 3);
+        comeBackWith(100, 1, 2, 3);
+        scene.expect(HISTORY_LOST, VerdictState.FIRING);
+        comeBackWith(50_010, 1, 2, 3);
+        scene.expect(HISTORY_LOST, VerdictState.OK);
+    }
+
+    @Test
+    void aRestartOfTheAgentDoesNotEndIt() {
+        comeBackWith(8, 1, 2, 3);
+        scene.agentRestartsWithItsJournal(Duration.ofSeconds(3));
+        scene.run(60);
+        scene.expectFiring(HISTORY_LOST, Severity.WARNING);
+    }
+
+    @Test
+    void aClusterThatCommitsItsLastEntriesOnceMoreHasLostNothing() {
+        comeBackWith(50_006, 1, 2, 3);
+        staysQuiet();
+    }
+
+    @Test
+    void followersThatComeBackEmptyCatchUp() {
+        comeBackWith(8, 2, 3);
+        staysQuiet();
+    }
+
+    @Test
+    void oneMemberThatLeadsAnEmptyLogIsNotTheCluster() {
+        comeBackWith(8, 1);
+        staysQuiet();
+    }
+
+    @Test
+    void aRestoreThatChangesMemberIdsLosesHistory() {
+        for (int member = 1; member <= 3; member++) {
+            scene.actor(member).isKnownAs("other-" + member);
+        }
+        comeBackWith(8, 1, 2, 3);
+        scene.expectFiring(HISTORY_LOST, Severity.WARNING);
+        assertThat(scene.verdict(HISTORY_LOST).evidence()).containsEntry("identity_changed", true);
+    }
+
+    @Test
+    void nobodyKnowsWithoutAFirstCommitAnIndexOrALeader() {
+        scene.all(actor -> actor.commits(0));
+        comeBackWith(0, 1, 2, 3);
+        scene.expectUnknown(HISTORY_LOST, null, "no-commit-yet");
+        comeBackWith(Double.NaN, 1, 2, 3);
+        scene.expectUnknown(HISTORY_LOST, null, "no-signal");
+        scene.all(Scene.Actor::isLeaderless);
+        scene.run(3);
+        scene.expectUnknown(HISTORY_LOST, null, "no-single-leader");
+    }
+
+    private void comeBackWith(double index, int... members) {
+        for (int member : members) {
+            scene.actor(member).restarts();
+            scene.actor(member).commitIndex(index);
+        }
+        scene.actor(1).leads();
+        scene.run(15);
+    }
+
+    private void staysQuiet() {
+        scene.expect(HISTORY_LOST, VerdictState.OK);
+        assertThat(scene.said(HISTORY_LOST)).noneMatch(Verdict::firing);
+    }
+}

@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.lag;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package io.quorumwatch.watcher.raft;
-
-import org.jspecify.annotations.NullMarked;

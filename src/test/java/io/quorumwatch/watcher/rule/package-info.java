@@ -1,0 +1,4 @@
+@NullMarked
+package io.quorumwatch.watcher.rule;
+
+import org.jspecify.annotations.NullMarked;
