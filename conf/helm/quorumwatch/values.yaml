@@ -111,6 +111,9 @@ ingress:
 # Use the node's network, for members that pods cannot reach. The namespace must allow privileged pods, a NetworkPolicy usually does not
 # apply, and the agent is named after its node.
 hostNetwork: false
+# With hostNetwork, port 9745 stays on loopback and the probes use healthPort. This value opens it on the node's addresses, as do
+# serviceMonitor, ingress, config.http.web-config-file and a service.type other than ClusterIP.
+exposeHttpOnHost: false
 
 networkPolicy:
   enabled: true

@@ -14,7 +14,8 @@
 {{- if $config.fleet }}{{ fail "config.fleet is set by the chart: use the fleet values instead" }}{{ end -}}
 {{- $agent := omit ($config.agent | default dict) "journal_directory" -}}
 {{- $_ := set $config "agent" (set $agent "journal-directory" "/var/lib/quorumwatch/journal") -}}
-{{- $_ = set $config "http" (set ($config.http | default dict) "listen" "0.0.0.0:9745") -}}
+{{- $host := empty (include "quorumwatch.loopbackOnly" .) | ternary "0.0.0.0" "127.0.0.1" -}}
+{{- $_ = set $config "http" (set ($config.http | default dict) "listen" (printf "%s:9745" $host)) -}}
 {{- with include "quorumwatch.healthPort" . -}}
   {{- $_ = set $config "http" (set (omit $config.http "health_listen") "health-listen" (printf "0.0.0.0:%s" .)) -}}
 {{- end -}}

@@ -23,11 +23,25 @@ labels:
   {{- include "quorumwatch.labels" . | nindent 2 }}
 {{- end }}
 
-{{/* Empty while the port is off. An upgrade with --reuse-values lacks the defaults. */}}
+{{/* Not empty if the HTTP port stays on loopback: it would be open on the node, and nothing asks for it. */}}
+{{- define "quorumwatch.loopbackOnly" -}}
+{{- $http := (include "quorumwatch.userConfig" . | fromYaml).http | default dict -}}
+{{- $published := or .Values.serviceMonitor.enabled .Values.ingress.enabled (ne .Values.service.type "ClusterIP") -}}
+{{- $protected := or (get $http "web-config-file") (get $http "web_config_file") -}}
+{{- if and .Values.hostNetwork (not (or .Values.exposeHttpOnHost $published $protected)) }}true{{ end -}}
+{{- end }}
+
+{{/* Empty while the port is off. The kubelet cannot probe loopback. An upgrade with --reuse-values lacks the defaults. */}}
 {{- define "quorumwatch.healthPort" -}}
 {{- $values := .Values.healthPort | default dict -}}
-{{- if $values.enabled -}}
+{{- if or $values.enabled (include "quorumwatch.loopbackOnly" .) -}}
   {{- $port := $values.port | default 9747 | int -}}
+  {{- if not $values.enabled -}}
+    {{- /* A load balancer may already use the port that the configuration names. */ -}}
+    {{- $http := (include "quorumwatch.userConfig" . | fromYaml).http | default dict -}}
+    {{- $configured := or (get $http "health-listen") (get $http "health_listen") | toString -}}
+    {{- $port = regexFind ":[0-9]+$" $configured | trimPrefix ":" | int | default $port -}}
+  {{- end -}}
   {{- if has $port (list 9745 5701 5801 (include "quorumwatch.guardPort" . | int)) -}}
     {{- fail (printf "healthPort.port must not be %d, which the agent uses for something else" $port) -}}
   {{- end -}}

@@ -3,6 +3,7 @@ package io.quorumwatch.cli;
 import io.quorumwatch.Agent;
 import io.quorumwatch.cli.agent.AgentRun;
 import io.quorumwatch.cli.agent.ConfigWatcher;
+import io.quorumwatch.cli.agent.DefaultListenOption;
 import io.quorumwatch.cli.agent.ListenOption;
 import io.quorumwatch.cli.agent.LogOptions;
 import io.quorumwatch.cli.agent.NativeCrypto;
@@ -66,6 +67,9 @@ final class RunCommand implements Callable<Integer> {
     @Mixin
     private ListenOption listen = new ListenOption();
 
+    @Mixin
+    private DefaultListenOption defaultListen = new DefaultListenOption();
+
     @Override
     public Integer call() throws InvalidConfigException, InterruptedException {
 
@@ -100,7 +104,7 @@ final class RunCommand implements Callable<Integer> {
         watcher.reset();
         List<ConfigProblem> mistakes = new ArrayList<>();
         AgentConfig config = listen.applyTo(EventBusAddress.refuseStandalone(
-                ConfigLoader.load(path, vocabulary, watcher::track, mistakes::add), path));
+                ConfigLoader.load(path, vocabulary, watcher::track, mistakes::add, defaultListen.address()), path));
         Path web = config.http().webConfigFile();
         if (secured && web != null && web.toFile().length() == 0) {
             throw CommandFailure.failed(web + " is empty; to turn off authentication, remove http.web-config-file");

@@ -15,12 +15,13 @@ import org.jspecify.annotations.Nullable;
 /** Reads the whole file: the agent itself, how it serves, whom it tells, the clusters, and the work on them. */
 final class AgentReader {
 
-    static final ListenAddress USUAL_LISTEN = new ListenAddress("127.0.0.1", 9745);
-
     private final ConfigVocabulary vocabulary;
     private final FilePaths files;
+    private final ListenAddress defaultListen;
 
-    AgentReader(ConfigVocabulary vocabulary, FilePaths files) {
+    /** {@code defaultListen} applies if the file has neither {@code listen} nor {@code health-listen}. */
+    AgentReader(ConfigVocabulary vocabulary, FilePaths files, ListenAddress defaultListen) {
+        this.defaultListen = defaultListen;
         this.vocabulary = vocabulary;
         this.files = files;
     }
@@ -85,7 +86,9 @@ final class AgentReader {
         List<String> acknowledgeUsers = acknowledgeUsers(section);
         section.close();
         boolean enabled = listen == null || !listen.characters().equals("none");
-        ListenAddress address = Objects.requireNonNullElse(listen(listen), USUAL_LISTEN);
+        ListenAddress address = listen == null && healthListen == null
+                ? defaultListen
+                : Objects.requireNonNullElse(listen(listen), ListenAddress.DEFAULT);
         return new HttpSettings(
                 address.host(),
                 address.port(),

@@ -19,12 +19,20 @@ public final class ConfigLoader {
     /** Also passes the file, and each file that it requires, to {@code beforeRead}, whether or not it exists. */
     public static AgentConfig load(Path file, ConfigVocabulary vocabulary, Consumer<Path> beforeRead)
             throws InvalidConfigException {
-        return load(file, vocabulary, beforeRead, warning -> {});
+        return load(file, vocabulary, beforeRead, warning -> {}, ListenAddress.DEFAULT);
     }
 
-    /** Internal: also passes on the mistakes that do not prevent loading. */
+    /**
+     * Internal: also passes on the mistakes that do not prevent loading.
+     *
+     * @param defaultListen applies if the file has neither {@code http.listen} nor {@code http.health-listen}
+     */
     public static AgentConfig load(
-            Path file, ConfigVocabulary vocabulary, Consumer<Path> beforeRead, Consumer<ConfigProblem> warnings)
+            Path file,
+            ConfigVocabulary vocabulary,
+            Consumer<Path> beforeRead,
+            Consumer<ConfigProblem> warnings,
+            ListenAddress defaultListen)
             throws InvalidConfigException {
         beforeRead.accept(file);
         String text = ConfigFile.read(file, new Problems(file.toString()));
@@ -35,7 +43,8 @@ public final class ConfigLoader {
                 new Environment(System.getenv()),
                 new FilePaths(file, beforeRead),
                 false,
-                warnings);
+                warnings,
+                defaultListen);
     }
 
     /**
@@ -69,7 +78,8 @@ public final class ConfigLoader {
                 new Environment(System.getenv()),
                 new FilePaths(file, path -> {}, false),
                 false,
-                warnings);
+                warnings,
+                ListenAddress.DEFAULT);
     }
 
     /** Internal: like {@link #load}, for an embedded agent, whose list of clusters may be empty. */
@@ -87,13 +97,22 @@ public final class ConfigLoader {
                 new Environment(System.getenv()),
                 new FilePaths(file, path -> {}),
                 true,
-                warning -> {});
+                warning -> {},
+                ListenAddress.DEFAULT);
     }
 
     static AgentConfig parse(
             String text, Path file, ConfigVocabulary vocabulary, Environment environment, Consumer<Path> beforeRead)
             throws InvalidConfigException {
-        return read(text, file, vocabulary, environment, new FilePaths(file, beforeRead), false, warning -> {});
+        return read(
+                text,
+                file,
+                vocabulary,
+                environment,
+                new FilePaths(file, beforeRead),
+                false,
+                warning -> {},
+                ListenAddress.DEFAULT);
     }
 
     private static AgentConfig read(
@@ -103,12 +122,13 @@ public final class ConfigLoader {
             Environment environment,
             FilePaths files,
             boolean embedded,
-            Consumer<ConfigProblem> warnings)
+            Consumer<ConfigProblem> warnings,
+            ListenAddress defaultListen)
             throws InvalidConfigException {
         Problems problems = new Problems(file.toString());
         Section root = ConfigFile.parse(text, problems, environment);
-        AgentConfig config =
-                new AgentReader(ProfileFiles.load(root, files, vocabulary, problems), files).read(root, embedded);
+        AgentConfig config = new AgentReader(ProfileFiles.load(root, files, vocabulary, problems), files, defaultListen)
+                .read(root, embedded);
         problems.throwIfAny();
         problems.warnings().forEach(warnings);
         return config;

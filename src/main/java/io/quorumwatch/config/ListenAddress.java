@@ -15,6 +15,9 @@ public record ListenAddress(String host, int port) {
     /** What is allowed, for messages. */
     public static final String ALLOWED = "HOST:PORT or [IPV6]:PORT with a port from 0 to 65535";
 
+    /** The default of {@code http.listen}. */
+    public static final ListenAddress DEFAULT = new ListenAddress("127.0.0.1", 9745);
+
     private static final Pattern PATTERN =
             Pattern.compile("(?:\\[(?<six>[0-9A-Fa-f:.]*:[0-9A-Fa-f:.]*)]|(?<name>[A-Za-z0-9._-]+)):(?<port>\\d{1,5})");
 

@@ -20,14 +20,19 @@ public final class ListenOption {
         if (listen == null) {
             return config;
         }
-        ListenAddress address = ListenAddress.parse(listen);
-        if (address == null) {
-            throw CommandFailure.usage("--listen: found '" + listen + "'; expected " + ListenAddress.ALLOWED
-                    + ", such as 127.0.0.1:9745 or [::1]:0");
-        }
+        ListenAddress address = parse("--listen", listen);
         if (config.http().hasHealthPort(address.port())) {
             throw CommandFailure.usage("--listen: http.health-listen already has the port " + address.port());
         }
         return config.withHttp(config.http().withListen(address.host(), address.port()));
+    }
+
+    static ListenAddress parse(String option, String text) {
+        ListenAddress address = ListenAddress.parse(text);
+        if (address == null) {
+            throw CommandFailure.usage(option + ": found '" + text + "'; expected " + ListenAddress.ALLOWED
+                    + ", such as 127.0.0.1:9745 or [::1]:0");
+        }
+        return address;
     }
 }

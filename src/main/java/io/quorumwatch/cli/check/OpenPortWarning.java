@@ -6,7 +6,7 @@ import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.WebConfig;
 import java.util.Optional;
 
-/** Warns that other hosts can use the agent without a login. The image's arguments cause that, whatever the configuration says. */
+/** Warns that other hosts can use the agent without a login. */
 public final class OpenPortWarning {
 
     private OpenPortWarning() {}

@@ -5,6 +5,7 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.ConfigVocabulary;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.ListenAddress;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import picocli.CommandLine.Option;
@@ -29,6 +30,6 @@ public final class SyntaxOnlyOption {
             throws InvalidConfigException {
         return set
                 ? ConfigLoader.loadSyntaxOnly(file, vocabulary, warnings)
-                : ConfigLoader.load(file, vocabulary, path -> {}, warnings);
+                : ConfigLoader.load(file, vocabulary, path -> {}, warnings, ListenAddress.DEFAULT);
     }
 }

@@ -499,6 +499,48 @@ class HelmChartIT {
     }
 
     @Test
+    void onTheHostNetworkOnlyTheProbesTheGuardAndTheFleetAreOpen() throws Exception {
+        String manifests =
+                tools.template("single", KubeTools.example("etcd-statefulset"), RECOMMENDED, "--set=hostNetwork=true");
+        AgentConfig config = load(manifests);
+
+        assertThat(config.http().host()).isEqualTo("127.0.0.1");
+        assertThat(config.http().healthListen()).hasToString("0.0.0.0:9747");
+        assertThat(container(manifests).findValues("httpGet"))
+                .map(probe -> probe.path("port").asText())
+                .containsExactly("health", "health", "health");
+        assertThat(Objects.requireNonNull(config.guard()).listen()).hasToString("0.0.0.0:9746");
+        assertThat(Objects.requireNonNull(config.fleet()).membership().listen()).hasToString("0.0.0.0:5701");
+    }
+
+    @Test
+    void onTheHostNetworkAConfiguredPortForProbesKeepsItsNumber() throws Exception {
+        String manifests = tools.template("single", "--set=hostNetwork=true,config.http.health-listen=:9800");
+
+        assertThat(load(manifests).http().healthListen()).hasToString("0.0.0.0:9800");
+        assertThat(named(container(manifests).path("ports"), "health")
+                        .path("containerPort")
+                        .asInt())
+                .isEqualTo(9800);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "exposeHttpOnHost=true",
+                "serviceMonitor.enabled=true",
+                "ingress.enabled=true,ingress.host=quorumwatch.example.org",
+                "service.type=NodePort",
+                "config.http.web-config-file=web.yaml",
+                "hostNetwork=false,config.http.listen=127.0.0.1:9745"
+            })
+    void theHttpPortIsOpenWhereSomethingNeedsIt(String values) throws Exception {
+        String manifests = tools.template("single", "--set=hostNetwork=true", "--set=" + values);
+
+        assertThat(manifests).contains("listen: 0.0.0.0:9745").doesNotContain("health-listen");
+    }
+
+    @Test
     void appliesIngressDigestAndExtraArguments() throws Exception {
         String digest = "sha256:" + "0".repeat(64);
         String manifests = tools.template(
