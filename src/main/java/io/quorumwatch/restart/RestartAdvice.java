@@ -158,11 +158,13 @@ public record RestartAdvice(
             DcsHealth dcs,
             @Nullable Incident incident) {
         List<Situation> situations = incident == null ? List.of() : Situation.of(incident);
-        return new RestartCheck(cluster.state(), cluster.verdicts(), situations, dcs, name, now).advise(notBefore);
+        return new RestartCheck(RestartCase.of(cluster.state(), cluster.verdicts(), situations, name, now), dcs)
+                .advise(notBefore);
     }
 
     static RestartAdvice of(ClusterState state, List<Verdict> verdicts, String name, Instant now) {
-        return new RestartCheck(state, verdicts, List.of(), DcsHealth.UNKNOWN, name, now).advise(Instant.MIN);
+        return new RestartCheck(RestartCase.of(state, verdicts, List.of(), name, now), DcsHealth.UNKNOWN)
+                .advise(Instant.MIN);
     }
 
     /**

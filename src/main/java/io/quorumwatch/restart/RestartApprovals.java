@@ -32,16 +32,17 @@ public final class RestartApprovals {
             if (state.member(member) == null) {
                 return new Decision(null, "");
             }
-            RestartCheck check = new RestartCheck(state, verdicts.get(), situations, dcs, member, now);
-            RestartAdvice advice = check.advise(Instant.MIN);
+            RestartCase restart = RestartCase.of(state, verdicts.get(), situations, member, now);
+            RestartAdvice advice = new RestartCheck(restart, dcs).advise(Instant.MIN);
+            AdviceComposer composer = new AdviceComposer(restart);
             return advice.safe()
-                    ? new Decision(null, check.price())
+                    ? new Decision(null, composer.price())
                     : new Decision(
                             Prerequisite.of(
                                     advice,
                                     member,
-                                    check.awaitedVoters(),
-                                    check.wayOut(advice),
+                                    restart.awaitedVoters(),
+                                    composer.wayOut(advice),
                                     state.plan().watched()),
                             "");
         };

@@ -161,7 +161,8 @@ class RecommendedRestartTest {
 
     private RestartAdvice advice(String member, List<RankedCause> causes, Verdict... verdicts) {
         return new RestartCheck(
-                        state, List.of(verdicts), TestAdvice.situationsOf(causes), DcsHealth.UNKNOWN, member, NOW)
+                        RestartCase.of(state, List.of(verdicts), TestAdvice.situationsOf(causes), member, NOW),
+                        DcsHealth.UNKNOWN)
                 .advise(Instant.MIN);
     }
 

@@ -168,7 +168,8 @@ class RestartHistoriesTest {
                     ? List.of(RecommendedRestartTest.cause(Likelihood.VERY_LIKELY, name(member)))
                     : List.of();
             return new RestartCheck(
-                            state, List.of(), TestAdvice.situationsOf(causes), DcsHealth.UNKNOWN, name(member), now)
+                            RestartCase.of(state, List.of(), TestAdvice.situationsOf(causes), name(member), now),
+                            DcsHealth.UNKNOWN)
                     .advise(Instant.MIN);
         }
 

@@ -1,0 +1,92 @@
+package io.quorumwatch.restart;
+
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.restart.RestartAdvice.Reason;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.DroppedVoters;
+import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.UnconfiguredPrimary;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Refuses a restart or a start that could lose data, and applies the refusals that a profile declares. */
+final class DataChecks {
+
+    private final RestartCase restart;
+    private final AdviceComposer composer;
+    private final ClusterState state;
+    private final ObservedMember target;
+    private final RestartPolicy policy;
+    private final List<String> permitting;
+    private final RestartCost cost;
+    private final RestartText text;
+    private final Instant now;
+
+    DataChecks(RestartCase restart, AdviceComposer composer) {
+        this.restart = restart;
+        this.composer = composer;
+        state = restart.state();
+        target = restart.target();
+        policy = restart.policy();
+        permitting = restart.permitting();
+        cost = restart.cost();
+        text = restart.text();
+        now = restart.now();
+    }
+
+    Optional<RestartAdvice> check() {
+        return checkRefusals(policy.refusals().stream().filter(RestartPolicy.Refusal::protectsData))
+                .or(this::checkDropped)
+                .or(this::checkFence)
+                .or(this::checkOutdatedPrimary)
+                .or(this::checkSharedId);
+    }
+
+    /** The incident remembers a change of the member list from before the agent's start. */
+    private Optional<RestartAdvice> checkDropped() {
+        boolean dropped = state.droppedVoters().contains(target.name())
+                || restart.fence(target)
+                        .filter(fence -> fence.cause().equals(DroppedVoters.CAUSE))
+                        .isPresent();
+        return dropped
+                ? Optional.of(composer.advice(Reason.DATA_AT_RISK, List.of(target.name()), text.dropped()))
+                : Optional.empty();
+    }
+
+    private Optional<RestartAdvice> checkFence() {
+        return restart.fence(target)
+                .map(fence -> composer.advice(Reason.DATA_AT_RISK, List.of(target.name()), text.fenced(fence)));
+    }
+
+    private Optional<RestartAdvice> checkOutdatedPrimary() {
+        return new UnconfiguredPrimary(state, now).hasOutdated(target.name())
+                ? Optional.of(composer.advice(Reason.DATA_AT_RISK, List.of(target.name()), text.outdated()))
+                : Optional.empty();
+    }
+
+    private Optional<RestartAdvice> checkSharedId() {
+        return state.leadsUnderSharedId(target.name())
+                ? Optional.of(composer.advice(Reason.AMBIGUOUS_ADDRESS, List.of(target.name()), text.sharedId()))
+                : Optional.empty();
+    }
+
+    Optional<RestartAdvice> checkLastCopy() {
+        return state.service(now).fails() && cost.holdsLastCopy()
+                ? Optional.of(composer.advice(
+                        Reason.DATA_AT_RISK,
+                        List.of(target.name()),
+                        cost.lastCopy() + " This ends when another member responds."))
+                : Optional.empty();
+    }
+
+    Optional<RestartAdvice> checkRefusals(Stream<RestartPolicy.Refusal> refusals) {
+        return new ProfileRefusals(state, target, permitting, now)
+                .first(refusals)
+                .map(match -> composer.advice(
+                        match.refusal().protectsData() ? Reason.DATA_AT_RISK : Reason.PROFILE_CONSTRAINT,
+                        match.members(),
+                        match.message()));
+    }
+}
