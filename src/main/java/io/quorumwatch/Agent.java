@@ -161,7 +161,8 @@ public final class Agent extends VerticleBase {
 
     private Future<Void> add(JsonObject cluster, @Nullable RaftReplyHandler handler) {
         AgentOptions defaults = Objects.requireNonNullElseGet(options, AgentOptions::new);
-        return whenDeployed(running -> running.addCluster(() -> defaults.loadCluster(cluster), handler));
+        return whenDeployed(
+                running -> running.reconfiguration().addCluster(() -> defaults.loadCluster(cluster), handler));
     }
 
     /** Like {@link #addCluster(JsonObject)}, for a group with the profile {@code raft} of which the agent sees only this JVM's own member. */
@@ -183,7 +184,7 @@ public final class Agent extends VerticleBase {
      *     other cluster of the configuration, which only a reload removes
      */
     public Future<Void> removeCluster(String name) {
-        return whenDeployed(running -> running.removeCluster(name));
+        return whenDeployed(running -> running.reconfiguration().removeCluster(name));
     }
 
     private Future<Void> whenDeployed(Function<AgentRuntime, Future<Void>> change) {
@@ -238,7 +239,7 @@ public final class Agent extends VerticleBase {
 
     /** Like {@link #reload(AgentConfig, WebConfig)}, and keeps the current users and certificate. */
     public Future<Void> reload(AgentConfig next) {
-        return forHost(deployed().reload(next, null));
+        return forHost(deployed().reconfiguration().reload(next, null));
     }
 
     /**
@@ -248,12 +249,12 @@ public final class Agent extends VerticleBase {
      * @return fails if the certificate cannot be read, or if the agent has no handler for one of the Raft groups. Nothing has changed then
      */
     public Future<Void> reload(AgentConfig next, WebConfig nextWeb) {
-        return forHost(deployed().reload(next, nextWeb));
+        return forHost(deployed().reconfiguration().reload(next, nextWeb));
     }
 
     /** Reports that a new configuration was rejected, as {@code config-reload-failed}. The current one stays active. */
     public void refuseReload(String why) {
-        deployed().refuseReload(why);
+        deployed().reconfiguration().refuseReload(why);
     }
 
     /** Stops the agent as undeploying does, but leaves this verticle deployed. It also interrupts a start, which then fails. */

@@ -37,10 +37,11 @@ public final class DemoReset {
 
     /** Resets the demo, and leaves no incident or outage in the agent's history. Calls must not overlap. */
     public Future<Void> run(AgentConfig config, AgentRuntime agent) {
-        return agent.reload(config.withClusters(List.of()), null)
+        return agent.reconfiguration()
+                .reload(config.withClusters(List.of()), null)
                 .compose(removed -> members.replace(runningCommittee(options, logs, clock.wall())))
                 .compose(replaced -> vertx.executeBlocking(() -> clearHistory(agent)))
-                .eventually(() -> agent.reload(config, null))
+                .eventually(() -> agent.reconfiguration().reload(config, null))
                 .mapEmpty();
     }
 
