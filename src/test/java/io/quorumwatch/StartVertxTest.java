@@ -2,6 +2,7 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.MemberReading;
@@ -53,8 +54,7 @@ class StartVertxTest {
         // With an HTTP server, the stop would wait for the clock too.
         AgentConfig config = whole.config(clusters);
         Agent agent = new Agent(
-                new AgentConfig(
-                        config.agent(), AgentConfig.HttpSettings.DISABLED, config.notification(), config.clusters()),
+                Records.agentConfig(config.agent(), AgentConfig.HttpSettings.DISABLED, config.notification(), config.clusters()),
                 VertxMetrics.newRegistry(),
                 Profiles.load(),
                 new VirtualTime(),

@@ -33,51 +33,6 @@ public record ClientCheck(
         signals = signals == null ? Map.of() : Map.copyOf(signals);
     }
 
-    public ClientCheck(
-            Kind kind,
-            Outcome outcome,
-            Instant at,
-            double seconds,
-            @Nullable String error,
-            @Nullable Fault fault,
-            @Nullable RequestFailure cause,
-            @Nullable Instant clientCertificateExpiry,
-            Map<String, Double> signals) {
-        this(kind, outcome, at, seconds, error, fault, cause, clientCertificateExpiry, signals, null);
-    }
-
-    public ClientCheck(
-            Kind kind,
-            Outcome outcome,
-            Instant at,
-            double seconds,
-            @Nullable String error,
-            @Nullable Fault fault,
-            @Nullable RequestFailure cause,
-            @Nullable Instant clientCertificateExpiry) {
-        this(kind, outcome, at, seconds, error, fault, cause, clientCertificateExpiry, Map.of());
-    }
-
-    public ClientCheck(
-            Kind kind,
-            Outcome outcome,
-            Instant at,
-            double seconds,
-            @Nullable String error,
-            @Nullable Fault fault,
-            @Nullable RequestFailure cause) {
-        this(kind, outcome, at, seconds, error, fault, cause, null);
-    }
-
-    public ClientCheck(
-            Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error, @Nullable Fault fault) {
-        this(kind, outcome, at, seconds, error, fault, null);
-    }
-
-    public ClientCheck(Kind kind, Outcome outcome, Instant at, double seconds, @Nullable String error) {
-        this(kind, outcome, at, seconds, error, null);
-    }
-
     /**
      * The certificate of the port that a check uses.
      *

@@ -17,14 +17,9 @@ public record FirstStep(String text, boolean restarts, boolean restores, List<Ac
         then = List.copyOf(then);
     }
 
-    /** A step that declares no actions. */
-    public FirstStep(String text, boolean restarts, boolean restores) {
-        this(text, restarts, restores, List.of(), List.of());
-    }
-
     /** A step that neither restarts nor starts a member. */
     public static FirstStep of(String text) {
-        return new FirstStep(text, false, false);
+        return new FirstStep(text, false, false, List.of(), List.of());
     }
 
     /** Whether restart advice refuses a restart that the procedure has. */

@@ -25,18 +25,6 @@ public record IncidentCondition(
         boolean flapping,
         boolean recovering) {
 
-    /** A condition that is not recovering. */
-    public IncidentCondition(
-            String condition,
-            @Nullable String subject,
-            Severity severity,
-            Instant since,
-            boolean firing,
-            @Nullable HeldBackBy heldBackBy,
-            boolean flapping) {
-        this(condition, subject, severity, since, firing, heldBackBy, flapping, false);
-    }
-
     /** A condition that is not flapping. */
     public IncidentCondition(
             String condition,
@@ -45,7 +33,7 @@ public record IncidentCondition(
             Instant since,
             boolean firing,
             @Nullable HeldBackBy heldBackBy) {
-        this(condition, subject, severity, since, firing, heldBackBy, false);
+        this(condition, subject, severity, since, firing, heldBackBy, false, false);
     }
 
     /** What it is about, as verdicts have it. */

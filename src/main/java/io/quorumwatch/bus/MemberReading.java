@@ -63,113 +63,6 @@ public record MemberReading(
         }
     }
 
-    /** Recovers the cause from {@code failure} and {@code error}. */
-    public MemberReading(
-            String watched,
-            String member,
-            String role,
-            Instant askedAt,
-            Instant answeredAt,
-            @Nullable ScrapeFailure failure,
-            boolean extra,
-            boolean restarted,
-            Signals signals,
-            Map<String, Boolean> links,
-            @Nullable String identity,
-            @Nullable String group,
-            @Nullable String network,
-            @Nullable String error,
-            @Nullable String complaint,
-            MemberStatus status) {
-        this(
-                watched,
-                member,
-                role,
-                askedAt,
-                answeredAt,
-                failure,
-                extra,
-                restarted,
-                signals,
-                links,
-                identity,
-                group,
-                network,
-                error,
-                complaint,
-                status,
-                null);
-    }
-
-    /** A reading without a status. */
-    public MemberReading(
-            String watched,
-            String member,
-            String role,
-            Instant askedAt,
-            Instant answeredAt,
-            @Nullable ScrapeFailure failure,
-            boolean extra,
-            boolean restarted,
-            Signals signals,
-            Map<String, Boolean> links,
-            @Nullable String identity,
-            @Nullable String group,
-            @Nullable String network,
-            @Nullable String error,
-            @Nullable String complaint) {
-        this(
-                watched,
-                member,
-                role,
-                askedAt,
-                answeredAt,
-                failure,
-                extra,
-                restarted,
-                signals,
-                links,
-                identity,
-                group,
-                network,
-                error,
-                complaint,
-                MemberStatus.NONE);
-    }
-
-    /** A look with a page, or one of whose failure nothing but the word is known. */
-    public MemberReading(
-            String watched,
-            String member,
-            String role,
-            Instant askedAt,
-            Instant answeredAt,
-            @Nullable ScrapeFailure failure,
-            boolean extra,
-            boolean restarted,
-            Signals signals,
-            Map<String, Boolean> links,
-            @Nullable String identity,
-            @Nullable String group,
-            @Nullable String network) {
-        this(
-                watched,
-                member,
-                role,
-                askedAt,
-                answeredAt,
-                failure,
-                extra,
-                restarted,
-                signals,
-                links,
-                identity,
-                group,
-                network,
-                null,
-                null);
-    }
-
     /** A look that gave no page, of whose failure nothing but the word is known. */
     public static MemberReading failed(
             String watched,
@@ -192,22 +85,7 @@ public record MemberReading(
             ScrapeFailure failure,
             @Nullable String error,
             boolean extra) {
-        return new MemberReading(
-                watched,
-                member,
-                role,
-                askedAt,
-                givenUpAt,
-                failure,
-                extra,
-                false,
-                Signals.NONE,
-                Map.of(),
-                null,
-                null,
-                null,
-                error,
-                null);
+        return new MemberReading(watched, member, role, askedAt, givenUpAt, failure, extra, false, Signals.NONE, Map.of(), null, null, null, error, null, MemberStatus.NONE, null);
     }
 
     /** The same look, as one that shows these signals. */

@@ -53,91 +53,9 @@ public record MemberStatus(
         attributes = attributes == null ? Map.of() : Map.copyOf(attributes);
     }
 
-    /** A status without attributes. */
-    public MemberStatus(
-            @Nullable Connection connection,
-            @Nullable Boolean healthy,
-            @Nullable String clusterId,
-            @Nullable List<Peer> members,
-            List<String> knownIds,
-            boolean roleUncertain,
-            @Nullable List<Alarm> alarms,
-            @Nullable String probesUnavailable,
-            @Nullable PeerCertificate peerCertificate,
-            List<PeerCertificate> peerCertificates,
-            List<String> snapshotsTo,
-            List<ClientCheck> checks) {
-        this(
-                connection,
-                healthy,
-                clusterId,
-                members,
-                knownIds,
-                roleUncertain,
-                alarms,
-                probesUnavailable,
-                peerCertificate,
-                peerCertificates,
-                snapshotsTo,
-                checks,
-                Map.of());
-    }
-
-    /** A status without client checks. */
-    public MemberStatus(
-            @Nullable Connection connection,
-            @Nullable Boolean healthy,
-            @Nullable String clusterId,
-            @Nullable List<Peer> members,
-            List<String> knownIds,
-            boolean roleUncertain,
-            @Nullable List<Alarm> alarms,
-            @Nullable String probesUnavailable,
-            @Nullable PeerCertificate peerCertificate,
-            List<PeerCertificate> peerCertificates,
-            List<String> snapshotsTo) {
-        this(
-                connection,
-                healthy,
-                clusterId,
-                members,
-                knownIds,
-                roleUncertain,
-                alarms,
-                probesUnavailable,
-                peerCertificate,
-                peerCertificates,
-                snapshotsTo,
-                List.of());
-    }
-
-    /** A status without facts about the peer port. */
-    public MemberStatus(
-            @Nullable Connection connection,
-            @Nullable Boolean healthy,
-            @Nullable String clusterId,
-            @Nullable List<Peer> members,
-            List<String> knownIds,
-            boolean roleUncertain,
-            @Nullable List<Alarm> alarms,
-            @Nullable String probesUnavailable) {
-        this(
-                connection,
-                healthy,
-                clusterId,
-                members,
-                knownIds,
-                roleUncertain,
-                alarms,
-                probesUnavailable,
-                null,
-                List.of(),
-                List.of());
-    }
-
     /** The status of a member whose profile has no probes of its own. */
     public static MemberStatus of(@Nullable Connection connection) {
-        return new MemberStatus(connection, null, null, null, List.of(), false, null, null);
+        return new MemberStatus(connection, null, null, null, List.of(), false, null, null, null, List.of(), List.of(), List.of(), Map.of());
     }
 
     /** A copy with these client checks. */
@@ -222,25 +140,6 @@ public record MemberStatus(
             if (cause == null && failure != null) {
                 cause = RequestFailure.fromText(failure, error);
             }
-        }
-
-        /** Recovers the cause from {@code failure} and {@code error}. */
-        public Connection(
-                Instant at,
-                @Nullable ScrapeFailure failure,
-                @Nullable String error,
-                @Nullable Instant certificateExpiry,
-                @Nullable Instant clientCertificateExpiry) {
-            this(at, failure, error, certificateExpiry, clientCertificateExpiry, null);
-        }
-
-        /** An attempt without a client certificate. */
-        public Connection(
-                Instant at,
-                @Nullable ScrapeFailure failure,
-                @Nullable String error,
-                @Nullable Instant certificateExpiry) {
-            this(at, failure, error, certificateExpiry, null);
         }
     }
 

@@ -52,72 +52,6 @@ public record RankedCause(
         restarts = List.copyOf(restarts);
     }
 
-    /** A cause whose messages show its whole step. */
-    public RankedCause(
-            String cause,
-            Likelihood likelihood,
-            List<String> subjects,
-            List<String> supporting,
-            List<String> against,
-            List<String> unknown,
-            String next,
-            List<String> explains,
-            boolean recovered,
-            @Nullable String headline,
-            boolean disruptive,
-            boolean alternative,
-            List<String> restarts,
-            boolean proven) {
-        this(
-                cause,
-                likelihood,
-                subjects,
-                supporting,
-                against,
-                unknown,
-                next,
-                explains,
-                recovered,
-                headline,
-                disruptive,
-                alternative,
-                restarts,
-                proven,
-                null);
-    }
-
-    /** A cause that is not proven. */
-    public RankedCause(
-            String cause,
-            Likelihood likelihood,
-            List<String> subjects,
-            List<String> supporting,
-            List<String> against,
-            List<String> unknown,
-            String next,
-            List<String> explains,
-            boolean recovered,
-            @Nullable String headline,
-            boolean disruptive,
-            boolean alternative,
-            List<String> restarts) {
-        this(
-                cause,
-                likelihood,
-                subjects,
-                supporting,
-                against,
-                unknown,
-                next,
-                explains,
-                recovered,
-                headline,
-                disruptive,
-                alternative,
-                restarts,
-                false);
-    }
-
     /** A cause without a headline, whose step is not disruptive. */
     public RankedCause(
             String cause,
@@ -129,20 +63,7 @@ public record RankedCause(
             String next,
             List<String> explains,
             boolean recovered) {
-        this(
-                cause,
-                likelihood,
-                subjects,
-                supporting,
-                against,
-                unknown,
-                next,
-                explains,
-                recovered,
-                null,
-                false,
-                false,
-                List.of());
+        this(cause, likelihood, subjects, supporting, against, unknown, next, explains, recovered, null, false, false, List.of(), false, null);
     }
 
     /** An active cause that is not linked to conditions. */
@@ -184,21 +105,7 @@ public record RankedCause(
 
     /** Returns this cause with another step, which restarts nothing. */
     public RankedCause withHarmlessStep(String step) {
-        return new RankedCause(
-                cause,
-                likelihood,
-                subjects,
-                supporting,
-                against,
-                unknown,
-                step,
-                explains,
-                recovered,
-                headline,
-                false,
-                alternative,
-                List.of(),
-                proven);
+        return new RankedCause(cause, likelihood, subjects, supporting, against, unknown, step, explains, recovered, headline, false, alternative, List.of(), proven, null);
     }
 
     /** Returns this cause with a caveat added to its step. The caveat replaces a first step that orders a restart. */

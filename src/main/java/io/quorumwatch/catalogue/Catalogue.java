@@ -42,36 +42,13 @@ public final class Catalogue {
             Topology topology,
             @Nullable ServiceNeeds service) {
 
-        static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null);
+        static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null);
 
         public Traits {
             capabilities = Set.copyOf(capabilities);
             metrics = Map.copyOf(metrics);
             javaRules = List.copyOf(javaRules);
             runbook = List.copyOf(runbook);
-        }
-
-        /** The traits of a profile that does not declare what service needs. */
-        public Traits(
-                Terminology terminology,
-                Set<String> capabilities,
-                Map<String, List<String>> metrics,
-                List<String> javaRules,
-                List<ProfileNode> runbook,
-                @Nullable String verboseLogs,
-                Topology topology) {
-            this(terminology, capabilities, metrics, javaRules, runbook, verboseLogs, topology, null);
-        }
-
-        /** The traits of a mesh. */
-        public Traits(
-                Terminology terminology,
-                Set<String> capabilities,
-                Map<String, List<String>> metrics,
-                List<String> javaRules,
-                List<ProfileNode> runbook,
-                @Nullable String verboseLogs) {
-            this(terminology, capabilities, metrics, javaRules, runbook, verboseLogs, Topology.MESH);
         }
     }
 

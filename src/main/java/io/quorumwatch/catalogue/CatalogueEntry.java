@@ -32,32 +32,6 @@ public record CatalogueEntry(
         needs = List.copyOf(needs);
     }
 
-    /** Creates an entry that takes {@code worsenedByRestart} from the built-in condition, and blocks every restart otherwise. */
-    public CatalogueEntry(
-            ConditionSpec spec,
-            Availability availability,
-            String summary,
-            String description,
-            @Nullable String remedy,
-            @Nullable String blindSpot,
-            List<String> explains,
-            List<String> needs,
-            @Nullable ThresholdRule rule,
-            boolean secondOpinion) {
-        this(
-                spec,
-                availability,
-                summary,
-                description,
-                remedy,
-                blindSpot,
-                explains,
-                needs,
-                rule,
-                secondOpinion,
-                spec instanceof Condition builtIn ? WorsenedByRestart.of(builtIn) : WorsenedByRestart.ANY);
-    }
-
     /** Creates an entry that takes {@code secondOpinion} from the built-in condition, and has none otherwise. */
     public CatalogueEntry(
             ConditionSpec spec,
@@ -69,17 +43,7 @@ public record CatalogueEntry(
             List<String> explains,
             List<String> needs,
             @Nullable ThresholdRule rule) {
-        this(
-                spec,
-                availability,
-                summary,
-                description,
-                remedy,
-                blindSpot,
-                explains,
-                needs,
-                rule,
-                spec instanceof Condition builtIn && builtIn.secondOpinion());
+        this(spec, availability, summary, description, remedy, blindSpot, explains, needs, rule, spec instanceof Condition builtIn && builtIn.secondOpinion(), spec instanceof Condition builtIn ? WorsenedByRestart.of(builtIn) : WorsenedByRestart.ANY);
     }
 
     /** The defaults of a built-in condition. */

@@ -34,37 +34,6 @@ public record RestartPolicy(
     private static final List<Signal> SETTINGS =
             List.of(Signal.CAN_LEAD, Signal.CONFIRMATIONS_NEEDED, Signal.CAN_CONFIRM, Signal.FOLLOWERS);
 
-    /** A policy for members that answer no reads without a leader. */
-    public RestartPolicy(
-            Set<String> ignored,
-            List<Refusal> refusals,
-            List<Repair> repairs,
-            List<Warning> warnings,
-            Map<Signal, String> settings,
-            Set<String> needsDcs) {
-        this(ignored, refusals, repairs, warnings, settings, needsDcs, null, "");
-    }
-
-    /** A policy without a DCS. */
-    public RestartPolicy(
-            Set<String> ignored,
-            List<Refusal> refusals,
-            List<Repair> repairs,
-            List<Warning> warnings,
-            Map<Signal, String> settings) {
-        this(ignored, refusals, repairs, warnings, settings, Set.of());
-    }
-
-    /** A policy without settings. */
-    public RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs, List<Warning> warnings) {
-        this(ignored, refusals, repairs, warnings, Map.of());
-    }
-
-    /** A policy without warnings. */
-    public RestartPolicy(Set<String> ignored, List<Refusal> refusals, List<Repair> repairs) {
-        this(ignored, refusals, repairs, List.of());
-    }
-
     /** The value that a signal must exceed: the named limit, which a cluster can override, or else {@code value}. */
     public record Threshold(@Nullable String limit, double value) {
 
@@ -92,16 +61,6 @@ public record RestartPolicy(
             Threshold above,
             boolean protectsData,
             Set<String> unless) {
-
-        /** A refusal that protects only service. */
-        public Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message, Threshold above) {
-            this(signal, anyMember, onlyWithLeader, message, above, false, Set.of());
-        }
-
-        /** A refusal while the signal is above 0. */
-        public Refusal(String signal, boolean anyMember, boolean onlyWithLeader, String message) {
-            this(signal, anyMember, onlyWithLeader, message, Threshold.ZERO);
-        }
     }
 
     /**
@@ -112,11 +71,6 @@ public record RestartPolicy(
      * @param outage whether the cluster serves no clients while the member is down
      */
     public record Warning(Set<String> roles, @Nullable String signal, Threshold above, String message, boolean outage) {
-
-        /** A warning of less than an outage. */
-        public Warning(Set<String> roles, @Nullable String signal, Threshold above, String message) {
-            this(roles, signal, above, message, false);
-        }
     }
 
     /**
@@ -154,16 +108,6 @@ public record RestartPolicy(
             @Nullable String cause,
             @Nullable Fault fault,
             List<Refusal> refusals) {
-
-        /** A repair without a fault or refusals. */
-        public Repair(@Nullable String signal, Set<String> conditions, Set<String> despite, @Nullable String cause) {
-            this(signal, conditions, despite, cause, null, List.of());
-        }
-
-        /** A repair without a cause. */
-        public Repair(@Nullable String signal, Set<String> conditions, Set<String> despite) {
-            this(signal, conditions, despite, null);
-        }
     }
 
     /** Returns the profile's policy, or throws the profile's usual error if the section is invalid. */

@@ -154,7 +154,7 @@ final class AccessReader {
         }
         keys.close();
         String expected = serverName == null ? null : Names.one(serverName);
-        return new Access(null, null, null, authority, expected, insecure, identity);
+        return new Access(null, null, null, authority, expected, insecure, identity, ClientOptions.NONE);
     }
 
     private @Nullable Identity identity(Section keys) {

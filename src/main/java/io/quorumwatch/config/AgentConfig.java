@@ -35,33 +35,6 @@ public record AgentConfig(
         maintenance = List.copyOf(maintenance);
     }
 
-    /** Creates a configuration without a guard. */
-    public AgentConfig(
-            AgentSettings agent,
-            HttpSettings http,
-            NotifySettings notification,
-            List<ClusterConfig> clusters,
-            List<Maintenance> maintenance,
-            @Nullable FleetConfig fleet) {
-        this(agent, http, notification, clusters, maintenance, fleet, null);
-    }
-
-    /** Creates the configuration of a single agent. */
-    public AgentConfig(
-            AgentSettings agent,
-            HttpSettings http,
-            NotifySettings notification,
-            List<ClusterConfig> clusters,
-            List<Maintenance> maintenance) {
-        this(agent, http, notification, clusters, maintenance, null);
-    }
-
-    /** Without work that is declared. */
-    public AgentConfig(
-            AgentSettings agent, HttpSettings http, NotifySettings notification, List<ClusterConfig> clusters) {
-        this(agent, http, notification, clusters, List.of());
-    }
-
     /** The same configuration with other clusters, as discovery makes it. */
     public AgentConfig withClusters(List<ClusterConfig> changed) {
         return new AgentConfig(agent, http, notification, changed, maintenance, fleet, guard);
@@ -131,11 +104,6 @@ public record AgentConfig(
     public record AgentSettings(String id, @Nullable Path journalDirectory, int maxMembers) {
 
         public static final int DEFAULT_MAX_MEMBERS = 20_000;
-
-        /** Creates settings with the default member limit. */
-        public AgentSettings(String id, @Nullable Path journalDirectory) {
-            this(id, journalDirectory, DEFAULT_MAX_MEMBERS);
-        }
     }
 
     /**
@@ -159,43 +127,10 @@ public record AgentConfig(
             List<String> acknowledgeUsers) {
 
         /** No HTTP server ({@code listen: none}). */
-        public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false);
+        public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false, null, null, null, List.of());
 
         public HttpSettings {
             acknowledgeUsers = List.copyOf(acknowledgeUsers);
-        }
-
-        /** Creates settings in which every write needs the token. */
-        public HttpSettings(
-                String host,
-                int port,
-                @Nullable Path webConfigFile,
-                boolean enabled,
-                @Nullable URI externalUrl,
-                @Nullable Path writeTokenFile,
-                @Nullable ListenAddress healthListen) {
-            this(host, port, webConfigFile, enabled, externalUrl, writeTokenFile, healthListen, List.of());
-        }
-
-        /** Creates settings without a port for probes. */
-        public HttpSettings(
-                String host,
-                int port,
-                @Nullable Path webConfigFile,
-                boolean enabled,
-                @Nullable URI externalUrl,
-                @Nullable Path writeTokenFile) {
-            this(host, port, webConfigFile, enabled, externalUrl, writeTokenFile, null);
-        }
-
-        /** Creates the settings of an enabled server. */
-        public HttpSettings(String host, int port, @Nullable Path webConfigFile) {
-            this(host, port, webConfigFile, true);
-        }
-
-        /** Creates settings without an external URL and with API writes disabled. */
-        public HttpSettings(String host, int port, @Nullable Path webConfigFile, boolean enabled) {
-            this(host, port, webConfigFile, enabled, null, null);
         }
 
         /** Returns the settings of an enabled server on another address. */
@@ -242,28 +177,9 @@ public record AgentConfig(
             receivers = List.copyOf(receivers);
         }
 
-        /** Creates settings without shared labels. */
-        public NotifySettings(
-                List<String> alertmanagers,
-                List<Webhook> webhooks,
-                List<ReceiverConfig> receivers,
-                @Nullable URI runbookUrl,
-                @Nullable HeartbeatConfig heartbeat) {
-            this(alertmanagers, webhooks, receivers, runbookUrl, heartbeat, AlertLabels.NONE);
-        }
-
-        /** Creates settings without a heartbeat. */
-        public NotifySettings(
-                List<String> alertmanagers,
-                List<Webhook> webhooks,
-                List<ReceiverConfig> receivers,
-                @Nullable URI runbookUrl) {
-            this(alertmanagers, webhooks, receivers, runbookUrl, null);
-        }
-
         /** Creates settings for receivers without credentials. */
         public NotifySettings(List<String> alertmanagers, List<Webhook> webhooks) {
-            this(alertmanagers, webhooks, ReceiverConfig.listOf(alertmanagers, webhooks), null);
+            this(alertmanagers, webhooks, ReceiverConfig.listOf(alertmanagers, webhooks), null, null, AlertLabels.NONE);
         }
 
         public NotifySettings withHeartbeat(@Nullable HeartbeatConfig changed) {

@@ -49,11 +49,6 @@ public record ClusterOptions(
 
         /** The further condition that {@code files} turns on. */
         public static final String UNREADABLE = "backup-unreadable";
-
-        /** Creates settings with the default size and severity. */
-        public Backup(Duration maxAge, @Nullable Path files) {
-            this(maxAge, files, null, DEFAULT_SEVERITY);
-        }
     }
 
     /** The settings of {@code write-check}. Its credentials and its TLS settings, where it has them, replace those of the member. */
@@ -87,37 +82,11 @@ public record ClusterOptions(
     }
 
     public static final ClusterOptions DEFAULTS =
-            new ClusterOptions(Duration.ofSeconds(10), Duration.ofSeconds(30), false);
+            new ClusterOptions(Duration.ofSeconds(10), Duration.ofSeconds(30), false, Map.of(), List.of(), null, null);
 
     public ClusterOptions {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         agents = List.copyOf(agents);
-    }
-
-    /** Creates options that monitor no backups. */
-    public ClusterOptions(
-            @Nullable Duration probeEvery,
-            Duration reconnectEvery,
-            boolean notReadyOnPage,
-            Map<String, String> labels,
-            List<String> agents,
-            @Nullable WriteCheck writeCheck) {
-        this(probeEvery, reconnectEvery, notReadyOnPage, labels, agents, writeCheck, null);
-    }
-
-    /** Creates options without a write check. */
-    public ClusterOptions(
-            @Nullable Duration probeEvery,
-            Duration reconnectEvery,
-            boolean notReadyOnPage,
-            Map<String, String> labels,
-            List<String> agents) {
-        this(probeEvery, reconnectEvery, notReadyOnPage, labels, agents, null);
-    }
-
-    /** Creates options without labels or pinned agents. */
-    public ClusterOptions(@Nullable Duration probeEvery, Duration reconnectEvery, boolean notReadyOnPage) {
-        this(probeEvery, reconnectEvery, notReadyOnPage, Map.of(), List.of());
     }
 
     /** Returns a copy with another probe interval; null disables probes. */

@@ -82,17 +82,6 @@ public interface ConfigVocabulary {
             PageTerms pages,
             Map<String, Duration> maxDurations) {
 
-        /** Without upper bounds for duration parameters. */
-        public ProfileTerms(
-                Set<String> roles,
-                String defaultRole,
-                Duration pollEvery,
-                Map<String, ParameterType> parameters,
-                Map<String, Object> defaults,
-                PageTerms pages) {
-            this(roles, defaultRole, pollEvery, parameters, defaults, pages, Map.of());
-        }
-
         public ProfileTerms {
             roles = Set.copyOf(roles);
             parameters = Map.copyOf(parameters);

@@ -41,27 +41,4 @@ public record DiscoverConfig(
     public String sourceKey() {
         return kubernetes != null ? kubernetes.pods() : fileSd + " " + dnsName + " " + dnsPort;
     }
-
-    /** Creates settings that do not follow the member list. */
-    public DiscoverConfig(
-            List<String> fileSd,
-            Path directory,
-            @Nullable String dnsName,
-            String dnsType,
-            int dnsPort,
-            MemberConfig.Access access,
-            boolean ignoreRoleLabel) {
-        this(fileSd, directory, dnsName, dnsType, dnsPort, access, ignoreRoleLabel, null, null);
-    }
-
-    /** Creates settings that honour the {@code role} label. */
-    public DiscoverConfig(
-            List<String> fileSd,
-            Path directory,
-            @Nullable String dnsName,
-            String dnsType,
-            int dnsPort,
-            MemberConfig.Access access) {
-        this(fileSd, directory, dnsName, dnsType, dnsPort, access, false);
-    }
 }

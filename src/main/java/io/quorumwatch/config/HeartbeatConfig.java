@@ -16,11 +16,6 @@ public record HeartbeatConfig(String url, @Nullable Path urlFile, Access access,
 
     public static final Duration DEFAULT_INTERVAL = Duration.ofMinutes(1);
 
-    /** Creates a heartbeat that posts. */
-    public HeartbeatConfig(String url, @Nullable Path urlFile, Access access, Duration interval) {
-        this(url, urlFile, access, interval, "POST");
-    }
-
     public boolean usesGet() {
         return method.equals("GET");
     }

@@ -89,26 +89,6 @@ public record MemberConfig(
          */
         public record Identity(Path certificateFile, Path keyFile) {}
 
-        /** Creates settings without inline credentials, headers or a proxy. */
-        public Access(
-                @Nullable Path bearerTokenFile,
-                @Nullable String basicUser,
-                @Nullable Path basicPasswordFile,
-                @Nullable Path caFile,
-                @Nullable String serverName,
-                boolean insecureSkipVerify,
-                @Nullable Identity identity) {
-            this(
-                    bearerTokenFile,
-                    basicUser,
-                    basicPasswordFile,
-                    caFile,
-                    serverName,
-                    insecureSkipVerify,
-                    identity,
-                    ClientOptions.NONE);
-        }
-
         /** Without a certificate of ours. */
         public Access(
                 @Nullable Path bearerTokenFile,
@@ -117,7 +97,7 @@ public record MemberConfig(
                 @Nullable Path caFile,
                 @Nullable String serverName,
                 boolean insecureSkipVerify) {
-            this(bearerTokenFile, basicUser, basicPasswordFile, caFile, serverName, insecureSkipVerify, null);
+            this(bearerTokenFile, basicUser, basicPasswordFile, caFile, serverName, insecureSkipVerify, null, ClientOptions.NONE);
         }
 
         /** No credentials, the system's certificates. */
@@ -148,11 +128,6 @@ public record MemberConfig(
 
         public LogSource {
             settings = Map.copyOf(settings);
-        }
-
-        /** Creates a source without HTTP client settings. */
-        public LogSource(String kind, Map<String, String> settings) {
-            this(kind, settings, Access.PLAIN);
         }
 
         /** Returns the settings in key order with the URL redacted, for any output. */

@@ -31,28 +31,6 @@ public record Pod(
     /** The pod's StatefulSet wants no pods: it is deleted, or else scaled to 0. */
     public record Shutdown(String statefulSet, boolean deleted) {}
 
-    public Pod(
-            String namespace,
-            @Nullable String uid,
-            @Nullable String address,
-            State state,
-            String detail,
-            @Nullable Instant oomKilledAt,
-            boolean terminating,
-            @Nullable Shutdown shutdown) {
-        this(namespace, uid, address, state, detail, oomKilledAt, terminating, shutdown, null);
-    }
-
-    public Pod(
-            String namespace,
-            @Nullable String uid,
-            @Nullable String address,
-            State state,
-            String detail,
-            @Nullable Instant oomKilledAt) {
-        this(namespace, uid, address, state, detail, oomKilledAt, false, null);
-    }
-
     /** The state of the member's container. */
     public enum State {
         RUNNING,

@@ -69,22 +69,10 @@ public record ReceiverConfig(
                 null);
     }
 
-    /** Creates a receiver that gets only news. */
-    public ReceiverConfig(
-            Kind kind,
-            String url,
-            @Nullable Path urlFile,
-            Access access,
-            @Nullable Secret secret,
-            String minSeverity,
-            ReceiverMatch match) {
-        this(kind, url, urlFile, access, secret, minSeverity, match, false);
-    }
-
     /** Creates a receiver of all alerts. */
     public ReceiverConfig(
             Kind kind, String url, @Nullable Path urlFile, Access access, @Nullable Secret secret, String minSeverity) {
-        this(kind, url, urlFile, access, secret, minSeverity, ReceiverMatch.ALL);
+        this(kind, url, urlFile, access, secret, minSeverity, ReceiverMatch.ALL, false);
     }
 
     /** The protocol of a receiver. */
@@ -207,7 +195,7 @@ public record ReceiverConfig(
                 .filter(each -> each.kind == Kind.WEBHOOK)
                 .map(each -> new Webhook(each.url, SecretSetting.file(each.secret)))
                 .toList();
-        return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl);
+        return new NotifySettings(alertmanagers, webhooks, receivers, runbookUrl, null, AlertLabels.NONE);
     }
 
     static List<ReceiverConfig> listOf(List<String> alertmanagers, List<Webhook> webhooks) {

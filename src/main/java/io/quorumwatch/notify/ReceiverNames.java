@@ -37,14 +37,7 @@ final class ReceiverNames {
         Map<ReceiverConfig, ReceiverConfig> distinct = new LinkedHashMap<>();
         for (ReceiverConfig each : settings.receivers()) {
             distinct.putIfAbsent(
-                    new ReceiverConfig(
-                            each.kind(),
-                            url(each) + ReceiverFactory.integration(each).address(),
-                            null,
-                            each.access(),
-                            each.secret(),
-                            each.minSeverity(),
-                            each.match()),
+                    new ReceiverConfig(each.kind(), url(each) + ReceiverFactory.integration(each).address(), null, each.access(), each.secret(), each.minSeverity(), each.match(), false),
                     each);
         }
         Collection<ReceiverConfig> configs = distinct.values();

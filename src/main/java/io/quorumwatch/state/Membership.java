@@ -53,31 +53,6 @@ public record Membership(
         unwatched = List.copyOf(unwatched);
     }
 
-    /** A group without a member list. */
-    public Membership(
-            Set<String> group,
-            Set<String> voters,
-            Map<String, String> duplicates,
-            int size,
-            int votes,
-            int unconfirmed,
-            boolean listed,
-            int majority) {
-        this(group, voters, duplicates, size, votes, unconfirmed, listed, majority, List.of(), List.of());
-    }
-
-    /** A group whose quorum is a majority of its votes. */
-    public Membership(
-            Set<String> group,
-            Set<String> voters,
-            Map<String, String> duplicates,
-            int size,
-            int votes,
-            int unconfirmed,
-            boolean listed) {
-        this(group, voters, duplicates, size, votes, unconfirmed, listed, ClusterTerms.majorityOf(votes));
-    }
-
     static Membership of(WatchPlan plan, List<ObservedMember> members, int unwatchedPeers) {
         Map<String, String> duplicates = findDuplicates(plan, members);
         List<ObservedMember> distinct = distinct(members, duplicates);
@@ -234,7 +209,7 @@ public record Membership(
         }
         // The committee-size parameter may or may not include learners.
         int votes = Math.min(size, voters.size() + Math.max(0, size - group.size()));
-        return new Membership(group, voters, duplicates, size, votes, unconfirmed, false, quorum(plan, members, votes));
+        return new Membership(group, voters, duplicates, size, votes, unconfirmed, false, quorum(plan, members, votes), List.of(), List.of());
     }
 
     private static int quorum(WatchPlan plan, List<ObservedMember> members, int votes) {

@@ -24,16 +24,7 @@ public record Participation(
         @Nullable String group,
         @Nullable Instant groupSince) {
 
-    public static final Participation NONE = new Participation(null, null, false, null);
-
-    /** The history of a member that reports no group. */
-    public Participation(
-            @Nullable Instant firstInGroupAt,
-            @Nullable Instant outsideSince,
-            boolean everLinked,
-            @Nullable Instant unlinkedSince) {
-        this(firstInGroupAt, outsideSince, everLinked, unlinkedSince, null, null);
-    }
+    public static final Participation NONE = new Participation(null, null, false, null, null, null);
 
     public boolean everInGroup() {
         return firstInGroupAt != null;

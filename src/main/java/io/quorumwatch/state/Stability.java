@@ -15,18 +15,13 @@ import java.time.Instant;
 public record Stability(
         Instant lastDropout, boolean repeated, boolean interrupted, boolean witnessed, Instant lastWitnessed) {
 
-    static final Stability STABLE = new Stability(Instant.MIN, false, false);
+    static final Stability STABLE = new Stability(Instant.MIN, false, false, false, Instant.MIN);
 
     /** How long a member must serve after one dropout before it is relied on. */
     public static final Duration AFTER_ONE = Duration.ofSeconds(30);
 
     private static final Duration AFTER_SEVERAL = Duration.ofMinutes(2);
     private static final Duration MEMORY = Duration.ofMinutes(5);
-
-    /** Dropouts of which none was witnessed. */
-    public Stability(Instant lastDropout, boolean repeated, boolean interrupted) {
-        this(lastDropout, repeated, interrupted, false, Instant.MIN);
-    }
 
     Stability withInterruption(boolean underWay) {
         return underWay == interrupted ? this : new Stability(lastDropout, repeated, underWay, false, lastWitnessed);

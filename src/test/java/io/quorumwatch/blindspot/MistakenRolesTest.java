@@ -2,6 +2,7 @@ package io.quorumwatch.blindspot;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
@@ -28,7 +29,7 @@ class MistakenRolesTest {
 
     private void page(String member, String role, Signals signals) {
         var unused = file.read(
-                new MemberReading("kv", member, role, AT, AT, null, false, false, signals, Map.of(), null, null, null));
+                Records.reading("kv", member, role, AT, AT, null, false, false, signals, Map.of(), null, null, null));
     }
 
     private static Signals learns(double learns) {

@@ -2,6 +2,7 @@ package io.quorumwatch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.testing.Pods;
@@ -30,7 +31,7 @@ class PodObjectTest {
         assertThat(status(
                         "/status/containerStatuses",
                         "[{name: sidecar, state: {running: {}}}, {name: etcd, " + container.substring(1) + "]"))
-                .isEqualTo(new Pod("storage", "uid-etcd-0", "10.0.0.5", state, detail, null));
+                .isEqualTo(Records.pod("storage", "uid-etcd-0", "10.0.0.5", state, detail, null));
     }
 
     @Test
@@ -60,7 +61,7 @@ class PodObjectTest {
     @Test
     void theAddressOfAnEvictedPodIsNotUsed() {
         assertThat(status("/status", "{phase: Failed, reason: Evicted, message: low on memory, podIP: 10.0.0.5}"))
-                .isEqualTo(new Pod("storage", "uid-etcd-0", null, Pod.State.EVICTED, "low on memory", null));
+                .isEqualTo(Records.pod("storage", "uid-etcd-0", null, Pod.State.EVICTED, "low on memory", null));
     }
 
     @Test

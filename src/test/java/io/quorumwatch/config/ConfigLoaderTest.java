@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.MemberConfig.LogSource;
 import java.net.URI;
@@ -42,7 +43,7 @@ class ConfigLoaderTest {
 
         assertThat(config.agent().id()).isNotBlank();
         assertThat(config.agent().journalDirectory()).isEqualTo(Path.of("var/journal"));
-        assertThat(config.http()).isEqualTo(new AgentConfig.HttpSettings("127.0.0.1", 9745, null));
+        assertThat(config.http()).isEqualTo(Records.httpSettings("127.0.0.1", 9745, null));
         assertThat(config.notification()).isEqualTo(new AgentConfig.NotifySettings(List.of(), List.of()));
         ClusterConfig cluster = config.clusters().get(0);
         assertThat(cluster.pollEvery()).isEqualTo(Duration.ofSeconds(2));
@@ -142,7 +143,7 @@ class ConfigLoaderTest {
                         """).clusters().get(0);
 
         assertThat(cluster.members().get(0).access())
-                .isEqualTo(new Access(null, null, null, null, null, false, new Access.Identity(certificate, key)));
+                .isEqualTo(Records.access(null, null, null, null, null, false, new Access.Identity(certificate, key)));
     }
 
     @Test
@@ -164,13 +165,11 @@ class ConfigLoaderTest {
         assertThat(cluster.members())
                 .extracting(MemberConfig::logs)
                 .containsExactly(
-                        new LogSource("journal", Map.of("unit", "etcd@a.service")),
-                        new LogSource("gateway", Map.of("url", "http://b:19531/entries", "unit", "etcd")),
-                        new LogSource(
-                                "file",
-                                Map.of("path", directory.resolve("logs/c.log").toString())),
-                        new LogSource("file", Map.of("path", "/var/log/d.log")),
-                        new LogSource("push", Map.of("token-file", token.toString())));
+                        Records.logSource("journal", Map.of("unit", "etcd@a.service")),
+                        Records.logSource("gateway", Map.of("url", "http://b:19531/entries", "unit", "etcd")),
+                        Records.logSource("file", Map.of("path", directory.resolve("logs/c.log").toString())),
+                        Records.logSource("file", Map.of("path", "/var/log/d.log")),
+                        Records.logSource("push", Map.of("token-file", token.toString())));
     }
 
     @Test
@@ -186,13 +185,7 @@ class ConfigLoaderTest {
 
         assertThat(cluster.members()).isEmpty();
         assertThat(cluster.discover())
-                .isEqualTo(new DiscoverConfig(
-                        List.of("targets/*.json", "more.yml"),
-                        directory,
-                        "members.kv.internal",
-                        "AAAA",
-                        2379,
-                        MemberConfig.Access.PLAIN));
+                .isEqualTo(new DiscoverConfig(List.of("targets/*.json", "more.yml"), directory, "members.kv.internal", "AAAA", 2379, MemberConfig.Access.PLAIN, false, null, null));
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.quorumwatch.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.ClientOptions.Login;
 import io.quorumwatch.config.ClientOptions.Proxy;
@@ -145,8 +146,8 @@ class NotifyReaderTest {
 
     @Test
     void theExternalUrlDefaultsToTheServersOwnAddress() {
-        HttpSettings loopback = new HttpSettings("::1", 0, null);
-        HttpSettings wildcard = new HttpSettings("0.0.0.0", 0, null);
+        HttpSettings loopback = Records.httpSettings("::1", 0, null);
+        HttpSettings wildcard = Records.httpSettings("0.0.0.0", 0, null);
         ExternalUrl disabled = new ExternalUrl(HttpSettings.DISABLED, false);
 
         assertThat(new ExternalUrl(loopback, true).resolve(loopback, () -> 9745))

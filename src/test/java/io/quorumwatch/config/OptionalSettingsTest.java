@@ -3,6 +3,7 @@ package io.quorumwatch.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.Map;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,7 @@ class OptionalSettingsTest {
         assertThat(config.clusters())
                 .extracting(cluster -> cluster.withMembers(List.of()).options())
                 .containsExactly(
-                        new ClusterOptions(null, Duration.ofMinutes(5), true),
+                        new ClusterOptions(null, Duration.ofMinutes(5), true, Map.of(), List.of(), null, null),
                         ClusterOptions.DEFAULTS.withProbeEvery(Duration.ofSeconds(2)));
     }
 

@@ -5,6 +5,8 @@ import static io.quorumwatch.fleet.ModelWatcher.OUTAGE;
 import static io.quorumwatch.fleet.ModelWatcher.SLOW_DISK;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -138,21 +140,11 @@ class SecondOpinionTest {
     void theProfileDecidesWhichConditionsOfACutOffAgentAreIgnored(boolean secondOpinion) {
         SecondOpinion rules = new SecondOpinion("a", null);
         ModelWatcher watcher = new ModelWatcher(first.journal().get(0), Instant.EPOCH);
-        CatalogueEntry disk = new CatalogueEntry(
-                Condition.FSYNC_SLOW,
-                Availability.AFFECTED,
-                "",
-                "",
-                null,
-                null,
-                List.of(),
-                List.of(),
-                null,
-                secondOpinion);
+        CatalogueEntry disk = Records.catalogueEntry(Condition.FSYNC_SLOW, Availability.AFFECTED, "", "", null, null, List.of(), List.of(), null, secondOpinion);
         watcher.catalogue = new Catalogue(
                 List.of(Catalogue.DEFAULT.entry(OUTAGE), disk),
                 Map.of(),
-                new Catalogue.Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null));
+                new Catalogue.Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null));
         List<Reachability> refuting = List.of(new Reachability(1, Set.of(), "b/0", Set.of("a/1"), false));
         Set<String> reported = new HashSet<>();
         for (int second = 0; second < 90; second++) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.guard;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -167,33 +168,9 @@ final class SimulatedEtcd {
             signals.set(Signal.COMMIT_INDEX, (double) committed);
             signals.set(Signal.APPLIED_INDEX, (double) committed);
         }
-        MemberStatus status = new MemberStatus(
-                new MemberStatus.Connection(now, null, null, null),
-                follows,
-                "kv",
-                list,
-                List.of(),
-                false,
-                alarms,
-                null);
+        MemberStatus status = Records.memberStatus(Records.connection(now, null, null, null), follows, "kv", list, List.of(), false, alarms, null);
         boolean restarted = server.restarted;
         server.restarted = false;
-        return new MemberReading(
-                "kv",
-                server.name,
-                "member",
-                now,
-                now,
-                null,
-                false,
-                restarted,
-                signals.build(),
-                links,
-                server.name,
-                null,
-                null,
-                null,
-                null,
-                status);
+        return new MemberReading("kv", server.name, "member", now, now, null, false, restarted, signals.build(), links, server.name, null, null, null, null, status, null);
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.guard;
 
+import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -110,7 +111,7 @@ final class SimulatedKubernetes implements KubernetesObjects {
                 .filter(pod -> pod.name().equals(name))
                 .map(PodObject::status)
                 .findFirst()
-                .orElse(new Pod("storage", null, null, Pod.State.DELETED, "", null));
+                .orElse(Records.pod("storage", null, null, Pod.State.DELETED, "", null));
         boolean stopped = !orphaned && replicas.values().stream().allMatch(count -> count == 0);
         return status.with(stopped ? new Pod.Shutdown("etcd", replicas.isEmpty()) : null);
     }

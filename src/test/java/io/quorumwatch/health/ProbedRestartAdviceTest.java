@@ -3,6 +3,7 @@ package io.quorumwatch.health;
 import static io.quorumwatch.health.HealthScene.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
@@ -27,7 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ProbedRestartAdviceTest {
 
     private static final List<Peer> THREE = List.of(voter("a"), voter("b"), voter("c"));
-    private static final Connection FRESH = new Connection(START, null, null, null);
+    private static final Connection FRESH = Records.connection(START, null, null, null);
 
     private final ClusterLedger ledger = new ClusterLedger(
             Profiles.load().profile("etcd").plan(TestClusters.of("acme", "etcd", Map.of(), "a", "b", "c")), START);
@@ -38,7 +39,7 @@ class ProbedRestartAdviceTest {
         assertThat(advice().message()).isEqualTo("2 of 3 voters keep serving; quorum needs 2.");
         assertThat(advice().safe()).isTrue();
 
-        report("c", THREE, true, new Connection(START.minusSeconds(1), null, null, null));
+        report("c", THREE, true, Records.connection(START.minusSeconds(1), null, null, null));
         assertThat(advice().reason()).isEqualTo(Reason.STALE);
         assertThat(advice().blocking()).containsExactly("c");
     }
@@ -75,7 +76,7 @@ class ProbedRestartAdviceTest {
         report("c", THREE, false, FRESH);
         assertThat(advice().reason()).isEqualTo(Reason.NOT_SERVING);
 
-        report("c", THREE, true, new Connection(START, ScrapeFailure.TIMEOUT, null, null));
+        report("c", THREE, true, Records.connection(START, ScrapeFailure.TIMEOUT, null, null));
         assertThat(advice().reason()).isEqualTo(Reason.NOT_SERVING);
     }
 
@@ -89,7 +90,7 @@ class ProbedRestartAdviceTest {
                 .verdict(START, START));
         assertThat(advice().safe()).isTrue();
 
-        report("b", THREE, true, new Connection(START, null, null, START));
+        report("b", THREE, true, Records.connection(START, null, null, START));
         assertThat(advice().reason()).isEqualTo(Reason.CERTIFICATE_EXPIRED);
     }
 
@@ -135,23 +136,10 @@ class ProbedRestartAdviceTest {
                 Reading.of(name).with(Signal.LEADS, name.equals("a") ? 1 : 0).signals();
         Map<String, Boolean> links = new HashMap<>(Map.of("a", true, "b", true, "c", true));
         links.remove(name);
-        ledger.hear(new MemberReading(
-                        "acme",
-                        name,
-                        "member",
-                        START,
-                        START,
-                        null,
-                        false,
-                        false,
-                        signals,
-                        links,
-                        "id-" + name,
-                        null,
-                        null)
+        ledger.hear(Records.reading("acme", name, "member", START, START, null, false, false, signals, links, "id-" + name, null, null)
                 .with(
                         signals,
-                        new MemberStatus(connection, healthy, null, members, List.of(), false, List.of(), null)));
+                        Records.memberStatus(connection, healthy, null, members, List.of(), false, List.of(), null)));
     }
 
     private static Peer voter(String name) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.health;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
@@ -41,7 +42,7 @@ public record Reading(
     }
 
     public MemberReading reading() {
-        return new MemberReading("acme", member, role, at, at, null, false, again, signals, links, null, null, null);
+        return Records.reading("acme", member, role, at, at, null, false, again, signals, links, null, null, null);
     }
 
     public MemberReading failed(ScrapeFailure failure) {

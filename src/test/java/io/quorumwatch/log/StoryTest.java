@@ -6,6 +6,7 @@ import static io.quorumwatch.bus.VerdictState.PENDING;
 import static io.quorumwatch.bus.VerdictState.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
@@ -287,8 +288,7 @@ class StoryTest {
             String member, @Nullable ScrapeFailure failure, Map<Signal, Double> values, Map<String, Boolean> links) {
         Signals.Builder signals = new Signals.Builder();
         values.forEach(signals::set);
-        return new MemberReading(
-                "acme", member, "committee", now, now, failure, false, false, signals.build(), links, null, null, null);
+        return Records.reading("acme", member, "committee", now, now, failure, false, false, signals.build(), links, null, null, null);
     }
 
     private HealthReport report(HealthStatus status) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.metrics;
 
+import io.quorumwatch.testing.Records;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.quorumwatch.bus.Concern;
@@ -141,20 +142,7 @@ final class MetricsFeed {
     @CanIgnoreReturnValue
     MetricsFeed sees(
             String watched, String member, String role, Map<Signal, Double> values, Map<String, Boolean> links) {
-        read(new MemberReading(
-                watched,
-                member,
-                role,
-                now.minusMillis(3),
-                now,
-                null,
-                false,
-                false,
-                signals(values),
-                links,
-                null,
-                null,
-                null));
+        read(Records.reading(watched, member, role, now.minusMillis(3), now, null, false, false, signals(values), links, null, null, null));
         return this;
     }
 

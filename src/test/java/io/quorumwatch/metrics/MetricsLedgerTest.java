@@ -6,6 +6,7 @@ import static io.quorumwatch.bus.VerdictState.PENDING;
 import static io.quorumwatch.bus.VerdictState.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ComponentHealth;
@@ -52,12 +53,7 @@ class MetricsLedgerTest {
         MemberReading reading =
                 MemberReading.failed("acme", "a", "committee", feed.now(), feed.now(), ScrapeFailure.TIMEOUT, false);
         for (int second : new int[] {0, 0, 10, 10}) {
-            ClientCheck check = new ClientCheck(
-                    ClientCheck.Kind.WRITE,
-                    ClientCheck.Outcome.PASSED,
-                    feed.now().plusSeconds(second),
-                    0.5,
-                    null);
+            ClientCheck check = Records.clientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, feed.now().plusSeconds(second), 0.5, null);
             feed.read(reading.with(reading.signals(), reading.status().withChecks(List.of(check))));
         }
         assertThat(feed.samples("write_check_duration_seconds_count"))
@@ -108,7 +104,7 @@ class MetricsLedgerTest {
     void keepsTheCertificateExpiryAcrossFailedScrapesUntilTheMemberIsRemoved() {
         feed.read(leaderWithOneIdentity(
                 "a",
-                MemberStatus.of(new MemberStatus.Connection(feed.now(), null, null, Instant.ofEpochSecond(1234)))));
+                MemberStatus.of(Records.connection(feed.now(), null, null, Instant.ofEpochSecond(1234)))));
         feed.misses("a", ScrapeFailure.TIMEOUT);
         assertThat(feed.samples("member_certificate_expiry_timestamp_seconds"))
                 .singleElement()
@@ -120,23 +116,7 @@ class MetricsLedgerTest {
     }
 
     private MemberReading leaderWithOneIdentity(String member, MemberStatus status) {
-        return new MemberReading(
-                "acme",
-                member,
-                "committee",
-                feed.now(),
-                feed.now(),
-                null,
-                false,
-                false,
-                MetricsFeed.signals(LEADING),
-                Map.of(),
-                "id",
-                null,
-                null,
-                null,
-                null,
-                status);
+        return new MemberReading("acme", member, "committee", feed.now(), feed.now(), null, false, false, MetricsFeed.signals(LEADING), Map.of(), "id", null, null, null, null, status, null);
     }
 
     @Test

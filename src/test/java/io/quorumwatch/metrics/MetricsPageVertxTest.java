@@ -3,6 +3,7 @@ package io.quorumwatch.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorumwatch.bus.BusCodec;
@@ -317,20 +318,7 @@ class MetricsPageVertxTest {
     }
 
     private static MemberReading reading(Map<Signal, Double> signals) {
-        return new MemberReading(
-                "acme",
-                "a",
-                "committee",
-                MetricsFeed.START,
-                MetricsFeed.START,
-                null,
-                false,
-                false,
-                MetricsFeed.signals(signals),
-                Map.of(),
-                null,
-                null,
-                null);
+        return Records.reading("acme", "a", "committee", MetricsFeed.START, MetricsFeed.START, null, false, false, MetricsFeed.signals(signals), Map.of(), null, null, null);
     }
 
     private record Answer(HttpClientResponse response, Buffer body) {}

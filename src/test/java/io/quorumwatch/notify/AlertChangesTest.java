@@ -6,6 +6,7 @@ import static io.quorumwatch.notify.Trouble.WARNING;
 import static io.quorumwatch.notify.Trouble.planned;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -224,7 +225,7 @@ class AlertChangesTest {
     @Test
     void aFlappingFaultIsAnnouncedOnce() {
         IncidentCondition flapping =
-                new IncidentCondition("quorum-lost", null, Severity.PAGE, Trouble.START, true, null, true);
+                Records.condition("quorum-lost", null, Severity.PAGE, Trouble.START, true, null, true);
         fire(flapping);
         fire(flapping);
 
@@ -236,7 +237,7 @@ class AlertChangesTest {
     void aFlappingSymptomOfALastingFaultIsNotCalledItsReturn() {
         fire(
                 new IncidentCondition("partition", null, Severity.PAGE, Trouble.START.minusSeconds(60), true, null),
-                new IncidentCondition("member-lagging", "m2", Severity.WARNING, Trouble.START, true, null, true));
+                Records.condition("member-lagging", "m2", Severity.WARNING, Trouble.START, true, null, true));
 
         assertThat(world.slack.last().json().encode()).doesNotContain("has occurred more than once");
     }
@@ -246,8 +247,7 @@ class AlertChangesTest {
         world.diagnose(
                 "kv",
                 Trouble.cause("apply-stalled", "Check the disk."),
-                new IncidentCondition(
-                        "member-down", "m2", Severity.WARNING, Trouble.START.minusSeconds(60), true, null, true),
+                Records.condition("member-down", "m2", Severity.WARNING, Trouble.START.minusSeconds(60), true, null, true),
                 new IncidentCondition("apply-stalled", "m2", Severity.PAGE, Trouble.START, true, null));
         world.advance(5);
 
@@ -338,7 +338,7 @@ class AlertChangesTest {
         ModelReceiver receiver = world.receiver(kind);
         ReceiverConfig all = receiver.config();
         ReceiverMatch match = new ReceiverMatch(Set.of(), Map.of("team", Set.of("storage")), Set.of("security"));
-        world.configure(new ReceiverConfig(kind, all.url(), null, all.access(), null, all.minSeverity(), match));
+        world.configure(Records.receiverConfig(kind, all.url(), null, all.access(), null, all.minSeverity(), match));
         world.watch(Simulation.plan("kv", Map.of("team", "storage")));
         world.fire("lab", BREACH);
         fire(OUTAGE);

@@ -5,6 +5,7 @@ import static io.quorumwatch.notify.Trouble.WARNING;
 import static io.quorumwatch.notify.Trouble.planned;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
@@ -120,14 +121,7 @@ class FleetDeliveryTest {
 
     private ReceiverConfig service(String key, String... clusters) {
         ReceiverConfig plain = world.pagerDuty.config();
-        return new ReceiverConfig(
-                plain.kind(),
-                plain.url(),
-                null,
-                plain.access(),
-                new Secret.Inline(key.repeat(32)),
-                plain.minSeverity(),
-                new ReceiverMatch(Set.of(clusters), Map.of(), Set.of()));
+        return Records.receiverConfig(plain.kind(), plain.url(), null, plain.access(), new Secret.Inline(key.repeat(32)), plain.minSeverity(), new ReceiverMatch(Set.of(clusters), Map.of(), Set.of()));
     }
 
     private List<String> pagedServices() {

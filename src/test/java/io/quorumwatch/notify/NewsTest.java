@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
@@ -253,20 +254,7 @@ class NewsTest {
 
     private static RankedCause cause(
             String key, List<String> subjects, String headline, String step, String... explains) {
-        return new RankedCause(
-                        key,
-                        Likelihood.VERY_LIKELY,
-                        subjects,
-                        List.of(),
-                        List.of(),
-                        List.of(),
-                        step,
-                        List.of(explains),
-                        false,
-                        headline,
-                        false,
-                        false,
-                        List.of())
+        return Records.rankedCause(key, Likelihood.VERY_LIKELY, subjects, List.of(), List.of(), List.of(), step, List.of(explains), false, headline, false, false, List.of())
                 .asProven();
     }
 }

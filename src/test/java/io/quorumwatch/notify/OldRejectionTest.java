@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import java.time.Duration;
@@ -57,8 +58,7 @@ class OldRejectionTest {
 
     private void start(int agents) {
         world = new Simulation(agents, "kv");
-        HeartbeatConfig heartbeat = new HeartbeatConfig(
-                "http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
+        HeartbeatConfig heartbeat = Records.heartbeatConfig("http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
         List<ReceiverConfig> receivers =
                 List.of(world.slack.config(), world.webhook.config(), world.pagerDuty.config());
         world.configure(ReceiverConfig.settings(receivers, null).withHeartbeat(heartbeat));

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
@@ -146,8 +147,7 @@ final class PagingWorld {
         note("the agents have a heartbeat");
         simulation.configure(simulation
                 .settings()
-                .withHeartbeat(new HeartbeatConfig(
-                        "http://switch.test/", null, simulation.webhook.config().access(), HEARTBEAT_INTERVAL)));
+                .withHeartbeat(Records.heartbeatConfig("http://switch.test/", null, simulation.webhook.config().access(), HEARTBEAT_INTERVAL)));
     }
 
     void addDeadAlertmanager() {

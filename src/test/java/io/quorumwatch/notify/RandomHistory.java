@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
@@ -228,14 +229,7 @@ final class RandomHistory {
             char service = (char) ('0' + services.size());
             services.put(service, cluster.name);
             ReceiverConfig plain = world.pagerDuty.config();
-            configs.add(new ReceiverConfig(
-                    Kind.PAGERDUTY,
-                    plain.url(),
-                    null,
-                    plain.access(),
-                    new Secret.Inline(String.valueOf(service).repeat(32)),
-                    plain.minSeverity(),
-                    new ReceiverMatch(Set.of(cluster.name), Map.of(), Set.of())));
+            configs.add(Records.receiverConfig(Kind.PAGERDUTY, plain.url(), null, plain.access(), new Secret.Inline(String.valueOf(service).repeat(32)), plain.minSeverity(), new ReceiverMatch(Set.of(cluster.name), Map.of(), Set.of())));
         }
         Collections.shuffle(configs, random);
         world.configure(ReceiverConfig.settings(configs, null));

@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Likelihood;
@@ -28,20 +29,7 @@ class RecoveringPageTest {
     private IncidentDraft incident;
 
     private static RankedCause stopped(String member, boolean destructive) {
-        return new RankedCause(
-                        "member-stopped",
-                        Likelihood.VERY_LIKELY,
-                        List.of(member),
-                        List.of("its port refuses connections"),
-                        List.of(),
-                        List.of(),
-                        destructive ? "rebuild the cluster from m0" : "start " + member,
-                        List.of(Outage.CONDITION),
-                        false,
-                        member + " has stopped",
-                        destructive,
-                        false,
-                        List.of())
+        return Records.rankedCause("member-stopped", Likelihood.VERY_LIKELY, List.of(member), List.of("its port refuses connections"), List.of(), List.of(), destructive ? "rebuild the cluster from m0" : "start " + member, List.of(Outage.CONDITION), false, member + " has stopped", destructive, false, List.of())
                 .asProven();
     }
 

@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.HeartbeatConfig;
@@ -213,8 +214,7 @@ class RejectingReceiverTest {
     }
 
     private void use(ReceiverConfig... receivers) {
-        HeartbeatConfig heartbeat = new HeartbeatConfig(
-                "http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
+        HeartbeatConfig heartbeat = Records.heartbeatConfig("http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
         world.configure(ReceiverConfig.settings(List.of(receivers), null).withHeartbeat(heartbeat));
     }
 

@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
@@ -109,22 +110,7 @@ class RoutineWorkTest {
         Incident away = world.open.get("kv");
         List<IncidentCondition> back =
                 List.of(away.conditions().get(0).calmed(), away.conditions().get(1));
-        world.publish(new Incident(
-                "kv",
-                away.id(),
-                IncidentState.CHANGED,
-                world.time.wall(),
-                away.openedAt(),
-                null,
-                Severity.WARNING,
-                back,
-                List.of(Trouble.cause("unknown", "Search the log.")),
-                null,
-                new Impact(Service.SERVING, Map.of()),
-                null,
-                List.of(IncidentFact.of(IncidentFact.Kind.NO_MARGIN, List.of())),
-                null,
-                null));
+        world.publish(new Incident("kv", away.id(), IncidentState.CHANGED, world.time.wall(), away.openedAt(), null, Severity.WARNING, back, List.of(Trouble.cause("unknown", "Search the log.")), null, new Impact(Service.SERVING, Map.of()), null, List.of(IncidentFact.of(IncidentFact.Kind.NO_MARGIN, List.of())), null, null, List.of()));
         world.advance(175);
         assertThat(world.slack.news()).isEmpty();
 
@@ -233,24 +219,9 @@ class RoutineWorkTest {
                 List.of("partition"),
                 false);
 
-        world.publish(new Incident(
-                "kv",
-                away.id(),
-                IncidentState.CHANGED,
-                now,
-                away.openedAt(),
-                null,
-                Severity.WARNING,
-                List.of(
+        world.publish(new Incident("kv", away.id(), IncidentState.CHANGED, now, away.openedAt(), null, Severity.WARNING, List.of(
                         away.conditions().get(0).calmed(),
-                        new IncidentCondition("partition", null, Severity.WARNING, now, true, null)),
-                List.of(proven ? partition.asProven() : partition),
-                null,
-                new Impact(Service.SERVING, Map.of()),
-                null,
-                facts,
-                null,
-                null));
+                        new IncidentCondition("partition", null, Severity.WARNING, now, true, null)), List.of(proven ? partition.asProven() : partition), null, new Impact(Service.SERVING, Map.of()), null, facts, null, null, List.of()));
         world.advance(60);
 
         assertThat(world.slack.news()).hasSize(proven ? 1 : 0);
@@ -332,7 +303,7 @@ class RoutineWorkTest {
         Incident before = world.open.get("kv");
         List<IncidentCondition> conditions = new ArrayList<>(List.of(
                 new IncidentCondition("member-down", member, Severity.WARNING, now, true, null),
-                new IncidentCondition("quorum-margin", null, Severity.WARNING, now, true, null, before != null)));
+                Records.condition("quorum-margin", null, Severity.WARNING, now, true, null, before != null)));
         List<String> none = List.of();
         RankedCause proven = new RankedCause(
                         cause,
@@ -345,21 +316,6 @@ class RoutineWorkTest {
                         List.of("member-down", "quorum-margin"),
                         false)
                 .asProven();
-        world.publish(new Incident(
-                "kv",
-                before == null ? Incident.idOf("kv", now) : before.id(),
-                before == null ? IncidentState.OPENED : IncidentState.CHANGED,
-                now,
-                before == null ? now : before.openedAt(),
-                null,
-                Severity.WARNING,
-                conditions,
-                List.of(proven),
-                null,
-                new Impact(service, Map.of(member, "down")),
-                null,
-                facts,
-                null,
-                null));
+        world.publish(new Incident("kv", before == null ? Incident.idOf("kv", now) : before.id(), before == null ? IncidentState.OPENED : IncidentState.CHANGED, now, before == null ? now : before.openedAt(), null, Severity.WARNING, conditions, List.of(proven), null, new Impact(service, Map.of(member, "down")), null, facts, null, null, List.of()));
     }
 }

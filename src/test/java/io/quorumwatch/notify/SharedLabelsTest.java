@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AlertLabels;
@@ -118,7 +119,7 @@ class SharedLabelsTest {
 
     private ReceiverConfig matchingSite(Kind kind, String site) {
         ReceiverMatch match = new ReceiverMatch(Set.of(), Map.of("site", Set.of(site)), Set.of());
-        return new ReceiverConfig(kind, world.receiver(kind).config().url(), null, Access.PLAIN, null, "page", match);
+        return Records.receiverConfig(kind, world.receiver(kind).config().url(), null, Access.PLAIN, null, "page", match);
     }
 
     @Test

@@ -153,23 +153,7 @@ final class LossyCluster {
         };
         members.put(
                 member,
-                name -> new MemberReading(
-                        "kv",
-                        name,
-                        state.member(name).config().role(),
-                        now,
-                        now,
-                        null,
-                        false,
-                        false,
-                        signals.build(),
-                        links.getOrDefault(name, Map.of()),
-                        identity(name),
-                        null,
-                        null,
-                        null,
-                        null,
-                        new MemberStatus(
+                name -> new MemberReading("kv", name, state.member(name).config().role(), now, now, null, false, false, signals.build(), links.getOrDefault(name, Map.of()), identity(name), null, null, null, null, new MemberStatus(
                                 null,
                                 null,
                                 null,
@@ -182,7 +166,7 @@ final class LossyCluster {
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                attributes)));
+                                attributes), null));
         return this;
     }
 

@@ -3,6 +3,7 @@ package io.quorumwatch.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Likelihood;
@@ -123,20 +124,7 @@ class RecommendedRestartTest {
     }
 
     static RankedCause cause(Likelihood likelihood, String restarts) {
-        return new RankedCause(
-                "leak",
-                likelihood,
-                List.of(restarts),
-                List.of(),
-                List.of(),
-                List.of(),
-                "Restart it.",
-                List.of("corruption-alarm", "leak"),
-                false,
-                null,
-                true,
-                false,
-                List.of(restarts));
+        return Records.rankedCause("leak", likelihood, List.of(restarts), List.of(), List.of(), List.of(), "Restart it.", List.of("corruption-alarm", "leak"), false, null, true, false, List.of(restarts));
     }
 
     private void declare(String declaration) throws InvalidConfigException {

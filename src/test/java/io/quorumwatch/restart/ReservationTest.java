@@ -2,6 +2,7 @@ package io.quorumwatch.restart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -139,7 +140,7 @@ class ReservationTest {
 
     private static MemberConfig pod(String name) {
         return TestClusters.member(name, "member")
-                .withPod(new Pod("storage", name, "10.0.0.1", Pod.State.RUNNING, "", null));
+                .withPod(Records.pod("storage", name, "10.0.0.1", Pod.State.RUNNING, "", null));
     }
 
     private static WatchPlan plan(List<MemberConfig> members) {

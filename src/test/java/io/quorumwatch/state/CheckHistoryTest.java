@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
@@ -202,21 +203,14 @@ class CheckHistoryTest {
 
     private ClientCheck check(String result) {
         return switch (result) {
-            case PASSES -> new ClientCheck(Kind.WRITE, Outcome.PASSED, now, 0.1, null);
-            case TIMES_OUT -> new ClientCheck(Kind.WRITE, Outcome.TIMED_OUT, now, 5, "no response");
-            case SERVER_TIMES_OUT -> new ClientCheck(Kind.WRITE, Outcome.FAILED, now, 4, "statement timeout");
+            case PASSES -> Records.clientCheck(Kind.WRITE, Outcome.PASSED, now, 0.1, null);
+            case TIMES_OUT -> Records.clientCheck(Kind.WRITE, Outcome.TIMED_OUT, now, 5, "no response");
+            case SERVER_TIMES_OUT -> Records.clientCheck(Kind.WRITE, Outcome.FAILED, now, 4, "statement timeout");
             case CLOSED ->
-                new ClientCheck(
-                        Kind.WRITE,
-                        Outcome.DENIED,
-                        now,
-                        0.1,
-                        "closed",
-                        Fault.UNREACHABLE,
-                        RequestFailure.HANDSHAKE_CLOSED);
-            case UNRECOGNIZED -> new ClientCheck(Kind.WRITE, Outcome.FAILED, now, 0.1, "error");
+                new ClientCheck(Kind.WRITE, Outcome.DENIED, now, 0.1, "closed", Fault.UNREACHABLE, RequestFailure.HANDSHAKE_CLOSED, null, Map.of(), null);
+            case UNRECOGNIZED -> Records.clientCheck(Kind.WRITE, Outcome.FAILED, now, 0.1, "error");
             default ->
-                new ClientCheck(Kind.WRITE, Fault.valueOf(result).outcome(), now, 0.1, "error", Fault.valueOf(result));
+                Records.clientCheck(Kind.WRITE, Fault.valueOf(result).outcome(), now, 0.1, "error", Fault.valueOf(result));
         };
     }
 }

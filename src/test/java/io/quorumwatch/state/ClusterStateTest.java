@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
@@ -52,20 +53,7 @@ class ClusterStateTest {
         Instant at = START.plusSeconds(second);
         Signals.Builder signals = new Signals.Builder();
         signals.set(Signal.LEADS, leads ? 1 : 0);
-        return new MemberReading(
-                        "acme",
-                        "server-" + member,
-                        "committee",
-                        at,
-                        at,
-                        null,
-                        false,
-                        false,
-                        Signals.NONE,
-                        Map.of(),
-                        id,
-                        null,
-                        null)
-                .with(signals.build(), new MemberStatus(null, null, null, null, List.of(id), false, null, null));
+        return Records.reading("acme", "server-" + member, "committee", at, at, null, false, false, Signals.NONE, Map.of(), id, null, null)
+                .with(signals.build(), Records.memberStatus(null, null, null, null, List.of(id), false, null, null));
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.Pod;
@@ -93,7 +94,7 @@ class CrashLoopHistoriesTest {
                 if (fate != PodFate.STAYS) {
                     history.observe(pod(uid, fate == PodFate.EVICTED ? Pod.State.EVICTED : Pod.State.EXITED));
                     if (random.nextBoolean()) {
-                        history.observe(new Pod("storage", null, null, Pod.State.DELETED, "", null));
+                        history.observe(Records.pod("storage", null, null, Pod.State.DELETED, "", null));
                     }
                     uid++;
                 }
@@ -136,7 +137,7 @@ class CrashLoopHistoriesTest {
     }
 
     private static Pod pod(int uid, Pod.State state) {
-        return new Pod("storage", String.valueOf(uid), null, state, "", null);
+        return Records.pod("storage", String.valueOf(uid), null, state, "", null);
     }
 
     private static void play(

@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Peer;
@@ -78,9 +79,8 @@ class DroppedVotersTest {
     private void lists(boolean leads, Peer... list) {
         now = now.plusSeconds(1);
         Signals signals = Reading.of("a").with(Signal.LEADS, leads ? 1 : 0).signals();
-        state = state.with(new MemberReading(
-                        "acme", "a", "member", now, now, null, false, false, signals, Map.of(), "id-a", null, null)
-                .with(signals, new MemberStatus(null, null, null, List.of(list), List.of(), false, null, null)));
+        state = state.with(Records.reading("acme", "a", "member", now, now, null, false, false, signals, Map.of(), "id-a", null, null)
+                .with(signals, Records.memberStatus(null, null, null, List.of(list), List.of(), false, null, null)));
     }
 
     private List<String> dropped() {

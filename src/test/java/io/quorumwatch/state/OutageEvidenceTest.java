@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import static io.quorumwatch.bus.RequestFailure.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
@@ -146,7 +147,7 @@ class OutageEvidenceTest {
         for (int second = 0; second < 30; second++) {
             now = now.plusSeconds(1);
             ClientCheck check =
-                    new ClientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.FAILED, now, 0.1, "status 500");
+                    Records.clientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.FAILED, now, 0.1, "status 500");
             for (ObservedMember member : state.members()) {
                 read(member.name(), RequestFailure.ofStatus(500), MemberStatus.NONE.withChecks(List.of(check)));
             }
@@ -160,7 +161,7 @@ class OutageEvidenceTest {
     }
 
     private static ClientCheck passedAt(Instant start) {
-        return new ClientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, start, 0.1, null);
+        return Records.clientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, start, 0.1, null);
     }
 
     private void start(String profile) {

@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
@@ -173,7 +174,7 @@ class ReadinessRulesTest {
         String name = member.name();
         Outcome outcome = failing.contains(name) ? Outcome.TIMED_OUT : Outcome.PASSED;
         MemberStatus status =
-                MemberStatus.NONE.withChecks(List.of(new ClientCheck(kind, outcome, checkedAt, 0.1, null)));
+                MemberStatus.NONE.withChecks(List.of(Records.clientCheck(kind, outcome, checkedAt, 0.1, null)));
         if (unscraped.contains(name)) {
             return MemberReading.failed("c", name, "member", now, now, failure, false)
                     .with(Signals.NONE, status);

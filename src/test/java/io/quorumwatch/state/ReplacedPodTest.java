@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signals;
@@ -28,7 +29,7 @@ class ReplacedPodTest {
 
     private static WatchPlan plan(String uid, Pod.State state) {
         ClusterConfig cluster = TestClusters.of("kv", "etcd", Map.of());
-        Pod pod = new Pod("storage", uid, "10.0.0." + uid, state, "", null);
+        Pod pod = Records.pod("storage", uid, "10.0.0." + uid, state, "", null);
         return WatchPlan.of(
                 cluster.withMembers(
                         List.of(TestClusters.member("etcd-0", "member").withPod(pod))),
@@ -38,8 +39,7 @@ class ReplacedPodTest {
 
     private static MemberReading scrape(int minute, boolean restarted) {
         Instant at = BEGIN.plusSeconds(60L * minute);
-        return new MemberReading(
-                "kv", "etcd-0", "member", at, at, null, false, restarted, Signals.NONE, Map.of(), null, null, null);
+        return Records.reading("kv", "etcd-0", "member", at, at, null, false, restarted, Signals.NONE, Map.of(), null, null, null);
     }
 
     @Test

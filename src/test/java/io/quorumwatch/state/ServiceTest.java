@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
@@ -220,7 +221,7 @@ class ServiceTest {
             default -> null;
         };
         MemberStatus status =
-                MemberStatus.of(new MemberStatus.Connection(now, tls == null ? null : ScrapeFailure.TLS, tls, null));
+                MemberStatus.of(Records.connection(now, tls == null ? null : ScrapeFailure.TLS, tls, null));
         Signals.Builder signals = new Signals.Builder();
         signals.set(Signal.IN_GROUP, 1);
         signals.set(Signal.LEADS, first && shows != Shows.NO_LEADER ? 1 : 0);
@@ -234,12 +235,6 @@ class ServiceTest {
     }
 
     private List<ClientCheck> check(Kind kind, Outcome outcome) {
-        return List.of(new ClientCheck(
-                kind,
-                outcome,
-                now,
-                0,
-                outcome == Outcome.PASSED ? null : "error",
-                outcome == Outcome.FAILED ? ClientCheck.Fault.NO_SPACE : null));
+        return List.of(Records.clientCheck(kind, outcome, now, 0, outcome == Outcome.PASSED ? null : "error", outcome == Outcome.FAILED ? ClientCheck.Fault.NO_SPACE : null));
     }
 }

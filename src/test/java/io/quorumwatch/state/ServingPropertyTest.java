@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Connection;
@@ -153,12 +154,11 @@ class ServingPropertyTest {
         links.remove(name);
         boolean first = restarted && member == victim;
         restarted &= !first;
-        Connection probe = new Connection(START.plusSeconds(probedAt[member]), null, null, null);
-        return new MemberReading(
-                        "kv", name, "member", now(), now(), null, false, first, Signals.NONE, links, name, null, null)
+        Connection probe = Records.connection(START.plusSeconds(probedAt[member]), null, null, null);
+        return Records.reading("kv", name, "member", now(), now(), null, false, first, Signals.NONE, links, name, null, null)
                 .with(
                         signals.build(),
-                        new MemberStatus(probe, healthy[member], null, null, List.of(), false, null, null));
+                        Records.memberStatus(probe, healthy[member], null, null, List.of(), false, null, null));
     }
 
     private Instant now() {

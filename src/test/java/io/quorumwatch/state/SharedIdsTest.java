@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Peer;
@@ -110,10 +111,8 @@ class SharedIdsTest {
         now = now.plusMillis(500);
         Signals signals =
                 Reading.of(member).with(Signal.LEADS, leads).with(signal, value).signals();
-        MemberStatus status = new MemberStatus(
-                null, null, null, List.of(new Peer(id, "default", false)), List.of(), false, null, null);
-        state = state.with(new MemberReading(
-                        "acme", member, "committee", now, now, null, false, false, signals, Map.of(), id, null, null)
+        MemberStatus status = Records.memberStatus(null, null, null, List.of(new Peer(id, "default", false)), List.of(), false, null, null);
+        state = state.with(Records.reading("acme", member, "committee", now, now, null, false, false, signals, Map.of(), id, null, null)
                 .with(signals, status));
     }
 }

@@ -3,6 +3,7 @@ package io.quorumwatch.web;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.HealthStatus;
@@ -333,7 +334,7 @@ class FleetRoutesVertxTest {
     }
 
     private Site agent(String name) throws Exception {
-        MemberConfig.LogSource source = new MemberConfig.LogSource("push", Map.of("token-file", token.toString()));
+        MemberConfig.LogSource source = Records.logSource("push", Map.of("token-file", token.toString()));
         WatchPlan plan = Committee.named(
                 "acme", List.of(new MemberConfig("server-1", "committee", null, MemberConfig.Access.PLAIN, source)));
         FleetSources fleet = new FleetSources(network.join(name), () -> view, () -> Map.of("acme", plan));

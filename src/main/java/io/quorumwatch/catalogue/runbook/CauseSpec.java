@@ -40,21 +40,6 @@ public record CauseSpec(
         explains = Set.copyOf(explains);
     }
 
-    /** A cause with the default proof. */
-    public CauseSpec(
-            String key,
-            String summary,
-            Set<String> when,
-            Set<String> explains,
-            Likelihood likelihood,
-            boolean clusterWide,
-            boolean dataAtRisk,
-            @Nullable String replaces,
-            @Nullable String role,
-            List<String> logEvents) {
-        this(key, summary, when, explains, likelihood, clusterWide, dataAtRisk, replaces, role, logEvents, null, null);
-    }
-
     /** By default, each {@code when} condition proves a very likely cause, and none proves a likely one. */
     public boolean isProvenBy(String condition) {
         return when.contains(condition)
@@ -63,7 +48,6 @@ public record CauseSpec(
 
     /** A cause with default settings that explains nothing yet. */
     static CauseSpec named(String key, String summary) {
-        return new CauseSpec(
-                key, summary, Set.of(), Set.of(), Likelihood.VERY_LIKELY, false, false, null, null, List.of());
+        return new CauseSpec(key, summary, Set.of(), Set.of(), Likelihood.VERY_LIKELY, false, false, null, null, List.of(), null, null);
     }
 }

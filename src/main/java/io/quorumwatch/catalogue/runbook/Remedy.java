@@ -36,24 +36,6 @@ public record Remedy(
         unless = List.copyOf(unless);
     }
 
-    public Remedy(
-            List<String> requires,
-            List<String> unless,
-            String template,
-            boolean destructive,
-            Restarts restarts,
-            String check) {
-        this(requires, unless, template, destructive, restarts, check, "", List.of(), List.of());
-    }
-
-    public Remedy(List<String> requires, List<String> unless, String template, boolean destructive, Restarts restarts) {
-        this(requires, unless, template, destructive, restarts, "");
-    }
-
-    public Remedy(List<String> requires, List<String> unless, String template, boolean destructive) {
-        this(requires, unless, template, destructive, Restarts.UNDECLARED);
-    }
-
     /** This alternative without the part that changes or rules out anything. */
     public Remedy onlyCheck() {
         return new Remedy(

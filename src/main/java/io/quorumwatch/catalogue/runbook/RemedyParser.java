@@ -22,7 +22,7 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
     }
 
     Remedy plain(String template) {
-        return new Remedy(List.of(), List.of(), template, false, fileDefault.forStep(template));
+        return new Remedy(List.of(), List.of(), template, false, fileDefault.forStep(template), "", "", List.of(), List.of());
     }
 
     private Remedy alternative(ProfileNode node) {
@@ -80,11 +80,10 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
                     "if", "unless", "brief", "check", "step", "backup", "destructive", "action", "then", Restarts.KEY);
             String check = check(node);
             if (!check.isEmpty() && !node.has("step")) {
-                return new Remedy(requires, unless, check, false, Restarts.NONE, check);
+                return new Remedy(requires, unless, check, false, Restarts.NONE, check, "", List.of(), List.of());
             }
             String step = (check + " " + text(node.get("step"))).strip();
-            return new Remedy(
-                    requires, unless, step, false, Restarts.declaredBy(node, fileDefault.forStep(step)), check);
+            return new Remedy(requires, unless, step, false, Restarts.declaredBy(node, fileDefault.forStep(step)), check, "", List.of(), List.of());
         }
         node.allowOnly("if", "unless", "brief", "intro", "backup", "destructive", "action", "then", Restarts.KEY);
         if (requires.stream().allMatch(precondition -> precondition.startsWith("role="))) {
@@ -98,7 +97,7 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
         String steps = node.has("intro")
                 ? numbered(node)
                 : text(node.get("backup")) + STOP_ON_ERROR + text(node.get("destructive"));
-        return new Remedy(requires, unless, steps, true, Restarts.declaredBy(node, fileDefault.forStep(steps)));
+        return new Remedy(requires, unless, steps, true, Restarts.declaredBy(node, fileDefault.forStep(steps)), "", "", List.of(), List.of());
     }
 
     private String check(ProfileNode node) {

@@ -39,10 +39,6 @@ public record JsonField(
         constants = List.copyOf(constants);
     }
 
-    public JsonField(JsonPointer pointer, Test test, List<String> constants, double threshold, double missing) {
-        this(new JsonSelector.Pointer(pointer), 1, test, constants, threshold, missing);
-    }
-
     /** The empty pointer for a query. */
     public JsonPointer pointer() {
         return selector instanceof JsonSelector.Pointer field ? field.pointer() : JsonPointer.empty();

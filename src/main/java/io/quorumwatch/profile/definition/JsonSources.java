@@ -36,20 +36,12 @@ public record JsonSources(
         SetupChecks setup,
         Map<String, IdentityRule> attributes) {
 
-    public static final JsonSources NONE = new JsonSources(RequestPlan.NONE, Map.of(), List.of(), SetupChecks.NONE);
+    public static final JsonSources NONE = new JsonSources(RequestPlan.NONE, Map.of(), List.of(), SetupChecks.NONE, Map.of());
 
     public JsonSources {
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));
         peers = List.copyOf(peers);
         attributes = Map.copyOf(attributes);
-    }
-
-    public JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers, SetupChecks setup) {
-        this(plan, sources, peers, setup, Map.of());
-    }
-
-    public JsonSources(RequestPlan plan, Map<String, JsonSource> sources, List<PeerTable> peers) {
-        this(plan, sources, peers, SetupChecks.NONE);
     }
 
     /** The scraped metrics together with a sample for each source that has a value. */

@@ -40,11 +40,6 @@ public record LineRule(
         PHRASE
     }
 
-    /** A rule for a built-in kind of event. */
-    public LineRule(EventKind kind, By by, String words, @Nullable String target, List<String> notTargets) {
-        this(kind, by, words, target, notTargets, kind.word(), List.of());
-    }
-
     public LineRule {
         notTargets = List.copyOf(notTargets);
         levels = List.copyOf(levels);

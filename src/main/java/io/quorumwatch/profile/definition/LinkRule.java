@@ -34,10 +34,6 @@ public record LinkRule(
      */
     public record Heard(
             String family, String peer, @Nullable Sent sent) {
-
-        public Heard(String family, String peer) {
-            this(family, peer, null);
-        }
     }
 
     /**

@@ -36,11 +36,6 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields, L
         fatalErrors = List.copyOf(fatalErrors);
     }
 
-    /** Rules without fatal errors. */
-    public LogRules(List<LineRule> lines, Map<String, List<String>> fields) {
-        this(lines, fields, List.of());
-    }
-
     /** Parses the optional sections {@code logs}, {@code log-fields} and {@code fatal-errors}. */
     static LogRules read(Layers layers) {
         List<LineRule> lines = new ArrayList<>();

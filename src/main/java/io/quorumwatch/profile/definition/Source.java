@@ -49,46 +49,6 @@ public record Source(
         filters = List.copyOf(filters);
     }
 
-    /** A source whose value is current. */
-    public Source(
-            List<String> families,
-            Map<String, String> labels,
-            How how,
-            boolean documented,
-            boolean fallback,
-            boolean zeroIsAbsent,
-            boolean onlyWhenLeading,
-            @Nullable String peer,
-            boolean byOneMember,
-            List<LabelFilter> filters) {
-        this(
-                families,
-                labels,
-                how,
-                documented,
-                fallback,
-                zeroIsAbsent,
-                onlyWhenLeading,
-                peer,
-                byOneMember,
-                filters,
-                Duration.ZERO);
-    }
-
-    /** A source without label filters. */
-    public Source(
-            List<String> families,
-            Map<String, String> labels,
-            How how,
-            boolean documented,
-            boolean fallback,
-            boolean zeroIsAbsent,
-            boolean onlyWhenLeading,
-            @Nullable String peer,
-            boolean byOneMember) {
-        this(families, labels, how, documented, fallback, zeroIsAbsent, onlyWhenLeading, peer, byOneMember, List.of());
-    }
-
     /** Whether a series passes all {@link #filters()}. */
     public boolean accepts(Labels series) {
         for (LabelFilter filter : filters) {

@@ -42,7 +42,7 @@ final class EtcdApi implements ProbePlan.MemberList {
 
     /** Requests that block without a quorum come after the member list. */
     static final ProbePlan PLAN =
-            new ProbePlan(List.of(CONNECT, MEMBERS, HEALTH, STATUS, ALARMS), LOGIN, new EtcdApi());
+            new ProbePlan(List.of(CONNECT, MEMBERS, HEALTH, STATUS, ALARMS), LOGIN, new EtcdApi(), null);
 
     private static final ObjectReader JSON = new ObjectMapper().readerFor(JsonNode.class);
 

@@ -44,16 +44,6 @@ public record ProfileReport(
         named = List.copyOf(named);
     }
 
-    /** A report on built-in signals only. */
-    public ProfileReport(
-            List<Finding> found,
-            Set<Signal> missing,
-            Set<String> instances,
-            Set<String> groups,
-            @Nullable String complaint) {
-        this(found, missing, instances, groups, complaint, List.of());
-    }
-
     /**
      * A profile-defined signal.
      *

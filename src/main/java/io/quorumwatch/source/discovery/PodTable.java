@@ -127,20 +127,12 @@ final class PodTable implements PodSource.Table {
             return ended;
         }
         if (entry == null) {
-            return new Pod(config.namespace(), null, null, current ? State.DELETED : State.UNKNOWN, "", null);
+            return new Pod(config.namespace(), null, null, current ? State.DELETED : State.UNKNOWN, "", null, false, null, null);
         }
         Pod last = entry.pod();
         return current
                 ? last
-                : new Pod(
-                        last.namespace(),
-                        last.uid(),
-                        last.address(),
-                        State.UNKNOWN,
-                        "",
-                        null,
-                        last.terminating(),
-                        null);
+                : new Pod(last.namespace(), last.uid(), last.address(), State.UNKNOWN, "", null, last.terminating(), null, null);
     }
 
     private Found member(PodObject pod, Pod status) {

@@ -54,72 +54,6 @@ public record Look(
         }
     }
 
-    /** A scrape without a date. */
-    public Look(
-            String watched,
-            MemberConfig member,
-            Instant askedAt,
-            Instant answeredAt,
-            @Nullable ScrapeFailure failure,
-            @Nullable String error,
-            Page page,
-            boolean extra,
-            @Nullable ByteBuffer body,
-            @Nullable ProbeResult probe,
-            Map<String, JsonResponse> responses,
-            @Nullable String explanation,
-            List<ClientCheck> checks,
-            @Nullable RequestFailure cause) {
-        this(
-                watched,
-                member,
-                askedAt,
-                answeredAt,
-                failure,
-                error,
-                page,
-                extra,
-                body,
-                probe,
-                responses,
-                explanation,
-                checks,
-                cause,
-                null);
-    }
-
-    /** Recovers the cause from {@code failure} and {@code error}. */
-    public Look(
-            String watched,
-            MemberConfig member,
-            Instant askedAt,
-            Instant answeredAt,
-            @Nullable ScrapeFailure failure,
-            @Nullable String error,
-            Page page,
-            boolean extra,
-            @Nullable ByteBuffer body,
-            @Nullable ProbeResult probe,
-            Map<String, JsonResponse> responses,
-            @Nullable String explanation,
-            List<ClientCheck> checks) {
-        this(
-                watched,
-                member,
-                askedAt,
-                answeredAt,
-                failure,
-                error,
-                page,
-                extra,
-                body,
-                probe,
-                responses,
-                explanation,
-                checks,
-                null);
-    }
-
     /** A scrape without an explanation. */
     public Look(
             String watched,
@@ -133,49 +67,7 @@ public record Look(
             @Nullable ByteBuffer body,
             @Nullable ProbeResult probe,
             Map<String, JsonResponse> responses) {
-        this(
-                watched,
-                member,
-                askedAt,
-                answeredAt,
-                failure,
-                error,
-                page,
-                extra,
-                body,
-                probe,
-                responses,
-                null,
-                List.of());
-    }
-
-    /** A scrape without JSON requests. */
-    public Look(
-            String watched,
-            MemberConfig member,
-            Instant askedAt,
-            Instant answeredAt,
-            @Nullable ScrapeFailure failure,
-            @Nullable String error,
-            Page page,
-            boolean extra,
-            @Nullable ByteBuffer body,
-            @Nullable ProbeResult probe) {
-        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, Map.of());
-    }
-
-    /** A scrape without a probe. */
-    public Look(
-            String watched,
-            MemberConfig member,
-            Instant askedAt,
-            Instant answeredAt,
-            @Nullable ScrapeFailure failure,
-            @Nullable String error,
-            Page page,
-            boolean extra,
-            @Nullable ByteBuffer body) {
-        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, null);
+        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, responses, null, List.of(), null, null);
     }
 
     /** A look of whose failure nothing but the word is known, and whose page nobody keeps. */
@@ -187,7 +79,7 @@ public record Look(
             @Nullable ScrapeFailure failure,
             Page page,
             boolean extra) {
-        this(watched, member, askedAt, answeredAt, failure, null, page, extra, null);
+        this(watched, member, askedAt, answeredAt, failure, null, page, extra, null, null, Map.of());
     }
 
     /** A scrape that failed. */
@@ -198,21 +90,7 @@ public record Look(
             Instant endedAt,
             RequestFailure cause,
             boolean extra) {
-        return new Look(
-                watched,
-                member,
-                askedAt,
-                endedAt,
-                cause.reason(),
-                cause.detail(),
-                Page.EMPTY,
-                extra,
-                null,
-                null,
-                Map.of(),
-                null,
-                List.of(),
-                cause);
+        return new Look(watched, member, askedAt, endedAt, cause.reason(), cause.detail(), Page.EMPTY, extra, null, null, Map.of(), null, List.of(), cause, null);
     }
 
     /** A copy that carries the given probe. */

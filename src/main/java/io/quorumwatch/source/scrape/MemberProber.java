@@ -177,12 +177,7 @@ final class MemberProber {
         Map<String, ProbeResult.Response> responses = new HashMap<>(own.responses());
         responses.computeIfAbsent(list.request().name(), whole.responses()::get);
         return new ProbeResult(
-                new Connection(
-                        whole.connection().at(),
-                        null,
-                        null,
-                        opened.certificateExpiry(),
-                        opened.clientCertificateExpiry()),
+                new Connection(whole.connection().at(), null, null, opened.certificateExpiry(), opened.clientCertificateExpiry(), null),
                 responses);
     }
 

@@ -129,7 +129,7 @@ final class Probe {
 
     private Connection connection(Instant at, @Nullable RequestFailure error) {
         return error == null
-                ? new Connection(at, null, null, certificateExpiry, clientCertificateExpiry)
+                ? new Connection(at, null, null, certificateExpiry, clientCertificateExpiry, null)
                 : new Connection(at, error.reason(), error.detail(), certificateExpiry, clientCertificateExpiry, error);
     }
 }

@@ -25,20 +25,10 @@ public record ProbePlan(
         @Nullable Grpc grpc) {
 
     /** Only checks that a new connection works, and reads the certificate. */
-    public static final ProbePlan CONNECTION_ONLY = new ProbePlan(List.of(), null);
+    public static final ProbePlan CONNECTION_ONLY = new ProbePlan(List.of(), null, null, null);
 
     public ProbePlan {
         requests = List.copyOf(requests);
-    }
-
-    /** A plan for a system that does not list its members. */
-    public ProbePlan(List<Request> requests, @Nullable Login login) {
-        this(requests, login, null);
-    }
-
-    /** A plan for an HTTP API. */
-    public ProbePlan(List<Request> requests, @Nullable Login login, @Nullable MemberList memberList) {
-        this(requests, login, memberList, null);
     }
 
     /** A gRPC API on another port of each member's host. */

@@ -2,6 +2,7 @@ package io.quorumwatch.catalogue.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.MemberConfig;
 import java.net.URI;
 import java.util.List;
@@ -17,7 +18,7 @@ class MemberCommandsTest {
                 "member",
                 URI.create(url),
                 MemberConfig.Access.PLAIN,
-                new MemberConfig.LogSource(kind, Map.of(setting, value))));
+                Records.logSource(kind, Map.of(setting, value))));
     }
 
     private static MemberCommands unit(String unit) {

@@ -3,6 +3,7 @@ package io.quorumwatch.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
@@ -17,11 +18,7 @@ import picocli.CommandLine;
 class ListenOptionTest {
 
     private static final Path WEB = Path.of("web.yaml");
-    private static final AgentConfig CONFIG = new AgentConfig(
-            new AgentSettings("a", null),
-            new HttpSettings("127.0.0.1", 9745, WEB),
-            new NotifySettings(List.of(), List.of()),
-            List.of());
+    private static final AgentConfig CONFIG = Records.agentConfig(new AgentSettings("a", null, AgentSettings.DEFAULT_MAX_MEMBERS), Records.httpSettings("127.0.0.1", 9745, WEB), new NotifySettings(List.of(), List.of()), List.of());
 
     private final ListenOption option = new ListenOption();
 
@@ -29,7 +26,7 @@ class ListenOptionTest {
     void replacesTheAddressAndNothingElse() {
         var unused = new CommandLine(option).parseArgs("--listen", "[::1]:0");
 
-        assertThat(option.applyTo(CONFIG).http()).isEqualTo(new HttpSettings("::1", 0, WEB));
+        assertThat(option.applyTo(CONFIG).http()).isEqualTo(Records.httpSettings("::1", 0, WEB));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorumwatch.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
@@ -157,7 +158,7 @@ class SilentMistakesTest {
     @ParameterizedTest
     @CsvSource({"0.0.0.0, true", "::, true", "10.0.0.1, true", "127.0.0.1, false", "::1, false", "localhost, false"})
     void aPortBeyondLoopbackWarnsWithoutALogin(String host, boolean warns) {
-        HttpSettings http = new HttpSettings(host, 9745, null, true);
+        HttpSettings http = new HttpSettings(host, 9745, null, true, null, null, null, List.of());
 
         assertThat(OpenPortWarning.of(http, WebConfig.OPEN).isPresent()).isEqualTo(warns);
         assertThat(OpenPortWarning.of(http, new WebConfig(null, Map.of("ops", "hash"))))

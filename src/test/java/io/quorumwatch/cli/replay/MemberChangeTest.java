@@ -3,6 +3,7 @@ package io.quorumwatch.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
@@ -144,8 +145,8 @@ class MemberChangeTest {
                 KILLED,
                 List.of(
                         member.withPod(
-                                new Pod("storage", "uid", "10.0.0.1", Pod.State.EXITED, "exit code 137", KILLED)),
-                        member.withPod(new Pod("storage", "uid", null, Pod.State.DELETED, "", null))),
+                                Records.pod("storage", "uid", "10.0.0.1", Pod.State.EXITED, "exit code 137", KILLED)),
+                        member.withPod(Records.pod("storage", "uid", null, Pod.State.DELETED, "", null))),
                 new RosterInputs(List.of(), List.of(member), null, true));
         Files.writeString(directory.resolve(MemberChange.FILE), change.line());
 

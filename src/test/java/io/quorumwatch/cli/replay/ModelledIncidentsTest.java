@@ -2,6 +2,7 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
@@ -129,8 +130,7 @@ class ModelledIncidentsTest {
         signals.set(Signal.MAJORITY_INDEX, (double) now.getEpochSecond());
         signals.set("primary", leads);
         signals.set("archive-failing", leads * archiveFailing);
-        ClientCheck check = new ClientCheck(
-                ClientCheck.Kind.WRITE, write, now, 0.1, write == ClientCheck.Outcome.PASSED ? null : "error", fault);
+        ClientCheck check = Records.clientCheck(ClientCheck.Kind.WRITE, write, now, 0.1, write == ClientCheck.Outcome.PASSED ? null : "error", fault);
         return failed(member, null).with(signals.build(), MemberStatus.NONE.withChecks(List.of(check)));
     }
 

@@ -2,6 +2,8 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
+import java.util.Map;
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.bus.ClientCheck;
@@ -32,8 +34,8 @@ class RecordedChecksTest {
     private static final String PROFILE =
             "{extends: raft, checks: {write: {path: /kv, blind-spot: a full disk goes unnoticed}}}";
     private static final List<ClientCheck> CHECKS = List.of(
-            new ClientCheck(Kind.READ, Outcome.PASSED, NOW, 0.25, null),
-            new ClientCheck(Kind.WRITE, Outcome.DENIED, NOW, 0.5, "status 403"));
+            Records.clientCheck(Kind.READ, Outcome.PASSED, NOW, 0.25, null),
+            Records.clientCheck(Kind.WRITE, Outcome.DENIED, NOW, 0.5, "status 403"));
 
     private static VirtualWatch replay(String profile, String keys, List<ClientCheck> checks) throws Exception {
         return replay(profile, keys, checks, ScrapeFailure.TLS, "its certificate has expired");
@@ -46,7 +48,7 @@ class RecordedChecksTest {
                 CustomProfiles.cluster(profile, keys + " members: [{name: a, metrics: 'https://a.test'}]");
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (PagesWriter writer = new PagesWriter(file)) {
-            writer.write(new Look("c", cluster.members().get(0), NOW, NOW, failure, error, Page.EMPTY, false, null)
+            writer.write(new Look("c", cluster.members().get(0), NOW, NOW, failure, error, Page.EMPTY, false, null, null, Map.of())
                     .withChecks(checks));
         }
         String line = new String(

@@ -2,6 +2,7 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
 import java.io.IOException;
@@ -31,6 +32,6 @@ class ReleasedMemberChangesTest {
                 .containsExactly("none", "RUNNING", "STARTING", "PENDING", "EXITED", "EVICTED", "DELETED", "UNKNOWN");
         assertThat(members)
                 .extracting(MemberConfig::pod)
-                .contains(new Pod("storage", "uid", "10.0.0.1", Pod.State.EXITED, "exit code 137", start));
+                .contains(Records.pod("storage", "uid", "10.0.0.1", Pod.State.EXITED, "exit code 137", start));
     }
 }

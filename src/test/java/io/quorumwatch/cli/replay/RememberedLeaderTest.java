@@ -2,6 +2,7 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.MemberStatus;
@@ -69,7 +70,7 @@ class RememberedLeaderTest {
         assertThat(cluster.run(2)).noneMatch(Service::serves);
 
         cluster.member(0).status = MemberStatus.NONE.withChecks(List.of(
-                new ClientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, cluster.now, 0, null, null)));
+                Records.clientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, cluster.now, 0, null, null)));
         assertThat(cluster.run(4)).allMatch(Service::serves);
     }
 

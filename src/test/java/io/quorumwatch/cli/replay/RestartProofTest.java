@@ -3,6 +3,7 @@ package io.quorumwatch.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.ClientCheck;
@@ -247,7 +248,7 @@ class RestartProofTest {
         private RecordedLook scrape(Node node) {
             List<ClientCheck> checks = node.check == null
                     ? List.of()
-                    : List.of(new ClientCheck(ClientCheck.Kind.READ, node.check, now, 0, null));
+                    : List.of(Records.clientCheck(ClientCheck.Kind.READ, node.check, now, 0, null));
             if (!node.running || !node.portOpen) {
                 return new RecordedLook(
                         1, now, now, node.name, ScrapeFailure.REFUSED, 0, "", false, null, Map.of(), checks);

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 
+import java.util.Map;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RequestFailure;
@@ -57,14 +58,7 @@ class AgentDiagnosisTest {
 
     private static MemberStatus failedLookupAt(int second) {
         RequestFailure failure = RequestFailure.of(Kind.DNS, "no such host");
-        return MemberStatus.NONE.withChecks(List.of(new ClientCheck(
-                ClientCheck.Kind.READ,
-                ClientCheck.Outcome.FAILED,
-                Case.START.plusSeconds(second),
-                0,
-                failure.message(),
-                null,
-                failure)));
+        return MemberStatus.NONE.withChecks(List.of(new ClientCheck(ClientCheck.Kind.READ, ClientCheck.Outcome.FAILED, Case.START.plusSeconds(second), 0, failure.message(), null, failure, null, Map.of(), null)));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
@@ -229,20 +230,7 @@ public final class Case {
     private MemberReading page(String name, State state) {
         Signals.Builder signals = new Signals.Builder();
         state.signals.forEach(signals::set);
-        return new MemberReading(
-                        "acme",
-                        name,
-                        state.role,
-                        now,
-                        now,
-                        null,
-                        false,
-                        state.restarts,
-                        signals.build(),
-                        state.links,
-                        "id-" + name,
-                        state.group,
-                        state.network)
+        return Records.reading("acme", name, state.role, now, now, null, false, state.restarts, signals.build(), state.links, "id-" + name, state.group, state.network)
                 .with(signals.build(), state.status);
     }
 

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.MemberStatus;
@@ -135,7 +136,7 @@ class EtcdCausesTest {
     @Test
     void expiredCertificateExplainsTheFailingConnections() {
         MemberStatus expired =
-                MemberStatus.of(new MemberStatus.Connection(Case.START, ScrapeFailure.TLS, null, Case.START));
+                MemberStatus.of(Records.connection(Case.START, ScrapeFailure.TLS, null, Case.START));
         Case.of("etcd", 3)
                 .status(expired, "m2")
                 .passes(1)

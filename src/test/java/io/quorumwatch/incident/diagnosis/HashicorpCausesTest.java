@@ -5,6 +5,7 @@ import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -59,22 +60,7 @@ class HashicorpCausesTest {
     })
     void vaultsExplanationDecidesWhatStatus400Means(String complaint, String cause) {
         Case cluster = Case.without("vault", 1);
-        MemberReading rejected = new MemberReading(
-                "acme",
-                "m1",
-                "committee",
-                Case.START,
-                Case.START,
-                ScrapeFailure.BAD_STATUS,
-                false,
-                false,
-                new Signals.Builder().build(),
-                Map.of(),
-                null,
-                null,
-                null,
-                "status 400; the member may require https",
-                complaint);
+        MemberReading rejected = new MemberReading("acme", "m1", "committee", Case.START, Case.START, ScrapeFailure.BAD_STATUS, false, false, new Signals.Builder().build(), Map.of(), null, null, null, "status 400; the member may require https", complaint, MemberStatus.NONE, null);
         assertThat(cluster.file().read(rejected)).isTrue();
         assertThat(new SetupDiagnosis().consider(cluster.file(), cluster.now()))
                 .extracting(Hypothesis::cause)

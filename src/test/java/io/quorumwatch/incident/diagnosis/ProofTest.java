@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
@@ -102,7 +103,7 @@ class ProofTest {
         netsy.ranking().guesses(Cause.NETWORK_PARTITION);
 
         ClientCheck passed =
-                new ClientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, netsy.now(), 0.1, null, null);
+                Records.clientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, netsy.now(), 0.1, null, null);
         netsy.status(MemberStatus.NONE.withChecks(List.of(passed)), "m3").passes(1);
         netsy.fires("member-not-serving", "m2", Severity.WARNING, Map.of("reason", "unhealthy"))
                 .ranking()
@@ -117,7 +118,7 @@ class ProofTest {
                 .leads("m2")
                 .passes(10);
         ClientCheck passed =
-                new ClientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, patroni.now(), 0.1, null, null);
+                Records.clientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, patroni.now(), 0.1, null, null);
         patroni.status(MemberStatus.NONE.withChecks(List.of(passed)), "m1")
                 .passes(1)
                 .firesFor("m1", "member-down");

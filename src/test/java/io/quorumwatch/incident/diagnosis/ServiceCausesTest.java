@@ -4,6 +4,7 @@ import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberStatus;
@@ -125,11 +126,7 @@ class ServiceCausesTest {
     void aFailedHandshakeNamesTheSettingEvenWhileScrapesSucceed(Exception thrown, String cause, String step) {
         Case cluster = Case.of("consul", 3);
         cluster.status(
-                        MemberStatus.of(new MemberStatus.Connection(
-                                cluster.now(),
-                                ScrapeFailure.TLS,
-                                Failure.classify(thrown).detail(),
-                                null)),
+                        MemberStatus.of(Records.connection(cluster.now(), ScrapeFailure.TLS, Failure.classify(thrown).detail(), null)),
                         "m2")
                 .passes(6)
                 .firesFor("m2", "connections-failing")
@@ -161,7 +158,7 @@ class ServiceCausesTest {
     void theStepFollowsTheError(ClientCheck.Fault fault, String step) {
         Case cluster = Case.of("etcd", 3);
         ClientCheck check =
-                new ClientCheck(ClientCheck.Kind.WRITE, fault.outcome(), cluster.now(), 0.1, "error", fault);
+                Records.clientCheck(ClientCheck.Kind.WRITE, fault.outcome(), cluster.now(), 0.1, "error", fault);
         cluster.status(checked(cluster, ClientCheck.Outcome.PASSED), "m1", "m2", "m3")
                 .passes(1)
                 .status(MemberStatus.NONE.withChecks(List.of(check)), "m1", "m2", "m3")
@@ -183,7 +180,7 @@ class ServiceCausesTest {
             String profile, ClientCheck.Fault fault, String cause, String step) {
         Case cluster = Case.of(profile, 3);
         ClientCheck check =
-                new ClientCheck(ClientCheck.Kind.CONNECT, fault.outcome(), cluster.now(), 0.1, "error", fault);
+                Records.clientCheck(ClientCheck.Kind.CONNECT, fault.outcome(), cluster.now(), 0.1, "error", fault);
         cluster.status(MemberStatus.NONE.withChecks(List.of(check)), "m2")
                 .passes(10)
                 .firesFor("m2", "member-not-serving")
@@ -222,12 +219,6 @@ class ServiceCausesTest {
 
     private static MemberStatus checked(Case cluster, ClientCheck.Outcome outcome) {
         String error = outcome == ClientCheck.Outcome.PASSED ? null : "no space";
-        return MemberStatus.NONE.withChecks(List.of(new ClientCheck(
-                ClientCheck.Kind.WRITE,
-                outcome,
-                cluster.now(),
-                0.1,
-                error,
-                error == null ? null : ClientCheck.Fault.NO_SPACE)));
+        return MemberStatus.NONE.withChecks(List.of(Records.clientCheck(ClientCheck.Kind.WRITE, outcome, cluster.now(), 0.1, error, error == null ? null : ClientCheck.Fault.NO_SPACE)));
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.situation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
@@ -42,7 +43,7 @@ class SituationsTest {
         Case cluster = Case.of("nomad", 3)
                 .refuses("m3")
                 .bonds(1, "m1", "m2")
-                .status(new MemberStatus(null, null, null, voters, List.of(), false, null, null), "m1", "m2")
+                .status(Records.memberStatus(null, null, null, voters, List.of(), false, null, null), "m1", "m2")
                 .passes(60)
                 .firesFor("m3", "member-down");
         assertThat(message(cluster).title()).contains("m3");

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
@@ -86,20 +87,7 @@ class IncidentSummaryTest {
         causes = List.of(
                 cause("member-frozen", "m1 is unresponsive", "member-down").withHarmlessStep("Inspect."),
                 cause("disk-slow", "disk writes are slow", "member-down").asProven(),
-                new RankedCause(
-                        "split-brain-risk",
-                        Likelihood.LIKELY,
-                        none,
-                        none,
-                        none,
-                        none,
-                        "Fence.",
-                        List.of("split-brain-risk"),
-                        false,
-                        "m1 may accept writes",
-                        true,
-                        false,
-                        none));
+                Records.rankedCause("split-brain-risk", Likelihood.LIKELY, none, none, none, none, "Fence.", List.of("split-brain-risk"), false, "m1 may accept writes", true, false, none));
 
         assertThat(new IncidentSummary(incident(), PLAN).nextSteps()).isEqualTo("Fence.\nCheck.");
         assertThat(message().step()).isEqualTo("Fence.");
@@ -227,7 +215,7 @@ class IncidentSummaryTest {
 
     @Test
     void aMessageOrdersNoRefusedRestartAndPointsToTheProcedure() {
-        causes = List.of(stopped(new FirstStep("Restart m1.", true, false)).withNote("Restore m2 first."));
+        causes = List.of(stopped(new FirstStep("Restart m1.", true, false, List.of(), List.of())).withNote("Restore m2 first."));
 
         assertThat(message().step()).startsWith("Restore m2 first. Read the full procedure before any restart.");
         assertThat(message().details()).isEqualTo("Full procedure: `quorumwatch explain kv`");
@@ -235,7 +223,7 @@ class IncidentSummaryTest {
 
     @Test
     void theStepThatRestoresServiceLeads() {
-        causes = List.of(stopped(FirstStep.of("Add m1 again.")), stopped(new FirstStep("Start m2.", false, true)));
+        causes = List.of(stopped(FirstStep.of("Add m1 again.")), stopped(new FirstStep("Start m2.", false, true, List.of(), List.of())));
 
         assertThat(message().step()).isEqualTo("Start m2. (m2: 127.0.0.1)");
     }
@@ -370,40 +358,14 @@ class IncidentSummaryTest {
 
     private static RankedCause cause(String key, String headline, String explains, String... subjects) {
         List<String> none = List.of();
-        return new RankedCause(
-                key,
-                Likelihood.LIKELY,
-                List.of(subjects),
-                none,
-                none,
-                none,
-                "Check.",
-                List.of(explains),
-                false,
-                headline,
-                false,
-                false,
-                none);
+        return Records.rankedCause(key, Likelihood.LIKELY, List.of(subjects), none, none, none, "Check.", List.of(explains), false, headline, false, false, none);
     }
 
     private Incident incident() {
         List<IncidentCondition> firing = conditions.stream()
                 .map(key -> new IncidentCondition(key, null, Severity.WARNING, START, true, null))
                 .toList();
-        return new Incident(
-                "kv",
-                "kv-1",
-                IncidentState.OPENED,
-                START.plusSeconds(20),
-                START,
-                null,
-                severity,
-                firing,
-                causes,
-                null,
-                impact,
-                durations,
-                facts);
+        return new Incident("kv", "kv-1", IncidentState.OPENED, START.plusSeconds(20), START, null, severity, firing, causes, null, impact, durations, facts, null, null, List.of());
     }
 
     private String text() {

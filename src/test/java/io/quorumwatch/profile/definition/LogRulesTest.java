@@ -3,6 +3,7 @@ package io.quorumwatch.profile.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +38,10 @@ class LogRulesTest {
 
         assertThat(rules.lines())
                 .containsExactly(
-                        new LineRule(EventKind.NODE_UP, LineRule.By.MESSAGE, "here I am", "a::", List.of()),
-                        new LineRule(EventKind.PANIC, LineRule.By.CONTAINS, "panicked", null, List.of("b", "c::")),
-                        new LineRule(EventKind.PANIC, LineRule.By.MESSAGE, "oh no", null, List.of()),
-                        new LineRule(EventKind.PANIC, LineRule.By.FIELD, "panic_of", null, List.of()));
+                        Records.lineRule(EventKind.NODE_UP, LineRule.By.MESSAGE, "here I am", "a::", List.of()),
+                        Records.lineRule(EventKind.PANIC, LineRule.By.CONTAINS, "panicked", null, List.of("b", "c::")),
+                        Records.lineRule(EventKind.PANIC, LineRule.By.MESSAGE, "oh no", null, List.of()),
+                        Records.lineRule(EventKind.PANIC, LineRule.By.FIELD, "panic_of", null, List.of()));
         assertThat(rules.fields()).isEqualTo(Map.of("peer", List.of("peer", "from")));
     }
 

@@ -3,6 +3,7 @@ package io.quorumwatch.profile.etcd;
 import static io.quorumwatch.profile.etcd.EtcdEvaluation.indexes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Connection;
@@ -103,7 +104,7 @@ class EtcdOutageRulesTest {
 
     @Test
     void theClusterServesWhileOneMemberAcceptsConnections() {
-        ProbeResult failed = new ProbeResult(new Connection(Looks.START, ScrapeFailure.TIMEOUT, null, null), Map.of());
+        ProbeResult failed = new ProbeResult(Records.connection(Looks.START, ScrapeFailure.TIMEOUT, null, null), Map.of());
         etcd.probes(member -> member == 3 ? null : failed);
         etcd.run(30, IDLE);
         assertThat(etcd.firing())
@@ -119,7 +120,7 @@ class EtcdOutageRulesTest {
 
     @Test
     void membersThatAllCloseNewConnectionsPageAfterAMinuteWithoutClaimingAnOutage() {
-        ProbeResult closed = new ProbeResult(new Connection(Looks.START, ScrapeFailure.CLOSED, null, null), Map.of());
+        ProbeResult closed = new ProbeResult(Records.connection(Looks.START, ScrapeFailure.CLOSED, null, null), Map.of());
         etcd.probes(member -> member == 3 ? null : closed);
         etcd.run(90, IDLE);
         assertThat(etcd.everFired()).containsExactly("connections-failing m1", "connections-failing m2");
@@ -139,7 +140,7 @@ class EtcdOutageRulesTest {
         String list = """
                 {"header": {}, "members": [{"ID": "1", "peerURLs": ["http://a:2380", "http://b:2380"]}]}""";
         etcd.probes(member -> new ProbeResult(
-                new Connection(Looks.START, null, null, null),
+                Records.connection(Looks.START, null, null, null),
                 Map.of(EtcdApi.MEMBERS.name(), new Response(200, list, null))));
         etcd.run(2, IDLE);
 
@@ -149,7 +150,7 @@ class EtcdOutageRulesTest {
     @Test
     void aStatusRequestThatHangsOutweighsAPassingHealthCheck() {
         etcd.probes(member -> new ProbeResult(
-                new Connection(Looks.START, null, null, null),
+                Records.connection(Looks.START, null, null, null),
                 Map.of(
                         "health",
                         new Response(200, "{\"health\":\"true\"}", null),
@@ -185,7 +186,7 @@ class EtcdOutageRulesTest {
 
     private void certificatesExpireIn(Duration members, Duration agents) {
         Connection connection =
-                new Connection(Looks.START, null, null, Looks.START.plus(members), Looks.START.plus(agents));
+                new Connection(Looks.START, null, null, Looks.START.plus(members), Looks.START.plus(agents), null);
         etcd.probes(member -> new ProbeResult(connection, Map.of()));
         etcd.run(7, IDLE);
     }
@@ -232,12 +233,12 @@ class EtcdOutageRulesTest {
 
     private void certificateExpiresIn(Duration time) {
         etcd.probes(
-                member -> new ProbeResult(new Connection(Looks.START, null, null, Looks.START.plus(time)), Map.of()));
+                member -> new ProbeResult(Records.connection(Looks.START, null, null, Looks.START.plus(time)), Map.of()));
         etcd.run(7, IDLE);
     }
 
     private static ProbeResult probe(String name, int status, String body) {
         return new ProbeResult(
-                new Connection(Looks.START, null, null, null), Map.of(name, new Response(status, body, null)));
+                Records.connection(Looks.START, null, null, null), Map.of(name, new Response(status, body, null)));
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.profile.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.profile.definition.LineRule;
 import io.quorumwatch.source.logs.line.LineParser;
@@ -15,17 +16,17 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LineClassifierTest {
 
     private static final LineRule STEP =
-            new LineRule(EventKind.NODE_UP, LineRule.By.MESSAGE, "step up", null, List.of());
+            Records.lineRule(EventKind.NODE_UP, LineRule.By.MESSAGE, "step up", null, List.of());
     private static final LineRule STEP_DOWN =
-            new LineRule(EventKind.SHUTTING_DOWN, LineRule.By.MESSAGE, "step down", "a::", List.of("a::b"));
+            Records.lineRule(EventKind.SHUTTING_DOWN, LineRule.By.MESSAGE, "step down", "a::", List.of("a::b"));
     private static final LineRule STEP_AT_ALL =
-            new LineRule(EventKind.FOLLOWING, LineRule.By.MESSAGE, "step", null, List.of());
+            Records.lineRule(EventKind.FOLLOWING, LineRule.By.MESSAGE, "step", null, List.of());
     private static final LineRule WORDS =
-            new LineRule(EventKind.PANIC, LineRule.By.CONTAINS, "lost It", null, List.of("quiet"));
+            Records.lineRule(EventKind.PANIC, LineRule.By.CONTAINS, "lost It", null, List.of("quiet"));
     private static final LineRule CAPITAL =
-            new LineRule(EventKind.WRONG_UNIVERSE, LineRule.By.CONTAINS, "WrongOne", null, List.of());
+            Records.lineRule(EventKind.WRONG_UNIVERSE, LineRule.By.CONTAINS, "WrongOne", null, List.of());
     private static final LineRule SILENT =
-            new LineRule(EventKind.COMMIT_ADVANCED, LineRule.By.FIELD, "committed_ix", "x", List.of());
+            Records.lineRule(EventKind.COMMIT_ADVANCED, LineRule.By.FIELD, "committed_ix", "x", List.of());
 
     private static @Nullable LineRule rule(String targetAndText) {
         return ruleOfLine("2026-04-18T21:33:01Z  INFO " + targetAndText);

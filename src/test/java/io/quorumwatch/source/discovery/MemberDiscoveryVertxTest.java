@@ -5,6 +5,7 @@ import static io.quorumwatch.testing.FakeNameServer.srv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
@@ -82,11 +83,7 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
     }
 
     private static AgentConfig config(ClusterConfig... clusters) {
-        return new AgentConfig(
-                new AgentSettings("test", null),
-                new HttpSettings("127.0.0.1", 0, null),
-                new NotifySettings(List.of(), List.of()),
-                List.of(clusters));
+        return Records.agentConfig(new AgentSettings("test", null, AgentSettings.DEFAULT_MAX_MEMBERS), Records.httpSettings("127.0.0.1", 0, null), new NotifySettings(List.of(), List.of()), List.of(clusters));
     }
 
     private ClusterConfig files(MemberConfig... members) {
@@ -103,7 +100,7 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
                 Parameters.NONE,
                 Map.of(),
                 List.of(members),
-                new DiscoverConfig(files, directory, dns, "SRV", 0, Access.PLAIN));
+                new DiscoverConfig(files, directory, dns, "SRV", 0, Access.PLAIN, false, null, null));
     }
 
     private void write(String... targets) throws IOException {

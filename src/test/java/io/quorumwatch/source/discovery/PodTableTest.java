@@ -2,6 +2,7 @@ package io.quorumwatch.source.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -149,7 +150,7 @@ class PodTableTest {
 
         assertThat(table.found().members()).hasSize(1);
         assertThat(table.pod("etcd-0"))
-                .isEqualTo(new Pod("storage", "uid-etcd-0", "10.0.0.5", Pod.State.UNKNOWN, "", null));
+                .isEqualTo(Records.pod("storage", "uid-etcd-0", "10.0.0.5", Pod.State.UNKNOWN, "", null));
         assertThat(table.pod("etcd-1").isAbsent()).isFalse();
     }
 

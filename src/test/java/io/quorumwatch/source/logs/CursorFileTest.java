@@ -3,6 +3,7 @@ package io.quorumwatch.source.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.internal.disk.StateDirectories;
 import java.io.IOException;
@@ -22,7 +23,7 @@ class CursorFileTest {
         String url = "http://a/entries?key=hunter2";
         Path path = Files.writeString(
                 directory.resolve("cursors.json"), "{\"kv/m gateway {unit=u, url=" + url + "}\":\"c1\"}");
-        String key = MemberLog.cursorKey("kv", "m", new LogSource("gateway", Map.of("unit", "u", "url", url)));
+        String key = MemberLog.cursorKey("kv", "m", Records.logSource("gateway", Map.of("unit", "u", "url", url)));
 
         CursorFile file = new CursorFile(StateDirectories.of(directory));
         file.save(file.read());

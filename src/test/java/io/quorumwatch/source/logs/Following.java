@@ -2,6 +2,7 @@ package io.quorumwatch.source.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.ClusterConfig;
@@ -55,7 +56,7 @@ final class Following implements AutoCloseable {
     }
 
     static MemberConfig member(String name, String kind, Map<String, String> settings) {
-        return new MemberConfig(name, "committee", null, MemberConfig.Access.PLAIN, new LogSource(kind, settings));
+        return new MemberConfig(name, "committee", null, MemberConfig.Access.PLAIN, Records.logSource(kind, settings));
     }
 
     static MemberConfig file(String name, Path path) {

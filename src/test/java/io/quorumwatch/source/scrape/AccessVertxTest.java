@@ -6,6 +6,7 @@ import static io.quorumwatch.source.scrape.ScrapeFixture.cluster;
 import static io.quorumwatch.source.scrape.ScrapeFixture.scraping;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.config.ClientOptions;
@@ -198,7 +199,7 @@ class AccessVertxTest {
     void aMemberThatAsksForACertificateOfOursIsShownIt(Vertx vertx) throws Exception {
         Path tls = Path.of("src/test/resources/tls");
         Access.Identity identity = new Access.Identity(tls.resolve("rsa.pem"), tls.resolve("rsa-pkcs8.key"));
-        Access access = new Access(null, null, null, AUTHORITY, "member.test", false, identity);
+        Access access = Records.access(null, null, null, AUTHORITY, "member.test", false, identity);
         Look look = lookWith(vertx, askingWhoWeAre(vertx), "https", access);
         assertThat(look.failure()).as(look.error()).isNull();
     }
@@ -207,7 +208,7 @@ class AccessVertxTest {
     void aKeyOfOursThatCannotBeReadIsAFailureOfOurs(Vertx vertx) throws Exception {
         Path gone = files.resolve("gone.key");
         Access.Identity identity = new Access.Identity(Path.of("src/test/resources/tls/member.pem"), gone);
-        Access access = new Access(null, null, null, AUTHORITY, "member.test", false, identity);
+        Access access = Records.access(null, null, null, AUTHORITY, "member.test", false, identity);
         Look look = lookWith(vertx, askingWhoWeAre(vertx), "https", access);
         assertThat(look.failure()).isEqualTo(ScrapeFailure.ACCESS);
         assertThat(look.error()).isEqualTo("cannot read " + gone);

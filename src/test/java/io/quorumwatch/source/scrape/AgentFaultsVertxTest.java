@@ -7,6 +7,7 @@ import static io.quorumwatch.source.scrape.ScrapeFixture.cluster;
 import static io.quorumwatch.source.scrape.ScrapeFixture.scraping;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.RequestFailure.Kind;
 import io.quorumwatch.config.MemberConfig;
@@ -66,7 +67,7 @@ class AgentFaultsVertxTest {
                                 .setKeyPath(TLS + "/member.key")));
         Path keyFile = key == null ? Files.createFile(directory.resolve("empty.key")) : TLS.resolve(key);
         Access access =
-                new Access(null, null, null, null, null, true, new Access.Identity(TLS.resolve(certificate), keyFile));
+                Records.access(null, null, null, null, null, true, new Access.Identity(TLS.resolve(certificate), keyFile));
 
         RequestFailure failure =
                 firstFailure(vertx, "https://127.0.0.1:" + server.port(), access, Duration.ofSeconds(18));
@@ -87,7 +88,7 @@ class AgentFaultsVertxTest {
                             .listen(0, "127.0.0.1"))
                     .actualPort();
             var unused = vertx.executeBlocking(() -> released.await(1, TimeUnit.HOURS), false);
-            Access access = new Access(null, null, null, TLS.resolve("authority.pem"), null, false, null);
+            Access access = Records.access(null, null, null, TLS.resolve("authority.pem"), null, false, null);
             MemberConfig member =
                     new MemberConfig("m", "committee", URI.create("https://127.0.0.1:" + port), access, null);
             ScrapeFixture fixture = scraping(vertx, cluster("acme", OFTEN, Duration.ofSeconds(18), member));

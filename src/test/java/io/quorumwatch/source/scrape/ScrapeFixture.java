@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signals;
@@ -152,20 +153,7 @@ final class ScrapeFixture {
                 throw new IllegalStateException("thrown by the test");
             }
             ScrapeFailure failure = look.failure();
-            return new MemberReading(
-                    look.watched(),
-                    look.member().name(),
-                    look.member().role(),
-                    look.askedAt(),
-                    look.answeredAt(),
-                    failure,
-                    look.extra(),
-                    false,
-                    Signals.NONE,
-                    Map.of(),
-                    null,
-                    null,
-                    null);
+            return Records.reading(look.watched(), look.member().name(), look.member().role(), look.askedAt(), look.answeredAt(), failure, look.extra(), false, Signals.NONE, Map.of(), null, null, null);
         }
     }
 }

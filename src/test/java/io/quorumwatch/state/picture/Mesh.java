@@ -1,5 +1,6 @@
 package io.quorumwatch.state.picture;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -113,20 +114,7 @@ final class Mesh {
         signals.set(Signal.BONDS, Collections.frequency(links.values(), true));
         signals.set(Signal.COMMIT_INDEX, index);
         signals.set(Signal.MAJORITY_INDEX, index);
-        return new MemberReading(
-                        "acme",
-                        name(member),
-                        "committee",
-                        now,
-                        now,
-                        null,
-                        false,
-                        restarting.remove(member),
-                        Signals.NONE,
-                        namesPeers ? links : Map.of(),
-                        null,
-                        null,
-                        null)
-                .with(signals.build(), new MemberStatus(null, healthy, null, null, List.of(), false, null, null));
+        return Records.reading("acme", name(member), "committee", now, now, null, false, restarting.remove(member), Signals.NONE, namesPeers ? links : Map.of(), null, null, null)
+                .with(signals.build(), Records.memberStatus(null, healthy, null, null, List.of(), false, null, null));
     }
 }

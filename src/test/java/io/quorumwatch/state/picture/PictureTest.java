@@ -2,6 +2,7 @@ package io.quorumwatch.state.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.state.Link;
@@ -166,7 +167,7 @@ class PictureTest {
     @Test
     void kubernetesIsASecondWitnessButPeersOutweighIt() {
         Pod.LostNode node = new Pod.LostNode("second", false);
-        Pod pod = new Pod("storage", "uid", "10.0.0.5", Pod.State.RUNNING, "", null).on(node);
+        Pod pod = Records.pod("storage", "uid", "10.0.0.5", Pod.State.RUNNING, "", null).on(node);
         mesh.run(5);
         mesh.state = mesh.state.withPlan(Committee.named(
                 "acme",

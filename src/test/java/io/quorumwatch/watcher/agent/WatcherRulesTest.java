@@ -3,6 +3,7 @@ package io.quorumwatch.watcher.agent;
 import static io.quorumwatch.catalogue.Condition.WATCHER_BLIND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
@@ -98,19 +99,6 @@ class WatcherRulesTest {
     }
 
     private static MemberReading look(MemberConfig member, Instant at, @Nullable ScrapeFailure failure) {
-        return new MemberReading(
-                "acme",
-                member.name(),
-                member.role(),
-                at,
-                at,
-                failure,
-                false,
-                false,
-                Signals.NONE,
-                Map.of(),
-                null,
-                null,
-                null);
+        return Records.reading("acme", member.name(), member.role(), at, at, failure, false, false, Signals.NONE, Map.of(), null, null, null);
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.watcher.member;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
@@ -49,7 +50,7 @@ class ClientPortCertificateTest {
     @Test
     void aRejectedCertificatePagesWithoutAKnownDate() {
         ClientCheck rejected =
-                new ClientCheck(Kind.CONNECT, Outcome.FAILED, START, 0.1, "expired", Fault.CERTIFICATE_EXPIRED);
+                Records.clientCheck(Kind.CONNECT, Outcome.FAILED, START, 0.1, "expired", Fault.CERTIFICATE_EXPIRED);
 
         assertThat(firing(rejected)).extracting(Verdict::severity).containsExactly(Severity.PAGE);
     }
@@ -62,7 +63,7 @@ class ClientPortCertificateTest {
     }
 
     private static ClientCheck passing(int hours, boolean verified) {
-        return new ClientCheck(Kind.CONNECT, Outcome.PASSED, START, 0.1, null)
+        return Records.clientCheck(Kind.CONNECT, Outcome.PASSED, START, 0.1, null)
                 .withServerCertificate(new ServerCertificate(START.plus(Duration.ofHours(hours)), verified));
     }
 

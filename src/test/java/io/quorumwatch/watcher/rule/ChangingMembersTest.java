@@ -2,6 +2,7 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -49,8 +50,7 @@ class ChangingMembersTest {
         group.set(Signal.START_TIME, 1);
         Signals signals = group.build();
         for (String member : members) {
-            judge.read(new MemberReading(
-                    "kv", member, "voter", now, now, null, false, restarted, signals, Map.of(), null, null, null));
+            judge.read(Records.reading("kv", member, "voter", now, now, null, false, restarted, signals, Map.of(), null, null, null));
         }
         said.addAll(judge.judge(now));
     }
@@ -173,20 +173,7 @@ class ChangingMembersTest {
         Signals signals = registry.build();
         List<Verdict> verdicts = afterItHasGrown(
                 DiscoveryRules::new,
-                judge -> judge.read(new MemberReading(
-                        "mix",
-                        "m1",
-                        "committee",
-                        BEGIN,
-                        BEGIN,
-                        null,
-                        false,
-                        false,
-                        signals,
-                        Map.of(),
-                        null,
-                        null,
-                        null)));
+                judge -> judge.read(Records.reading("mix", "m1", "committee", BEGIN, BEGIN, null, false, false, signals, Map.of(), null, null, null)));
         assertThat(verdicts)
                 .filteredOn(verdict -> verdict.condition().equals(Condition.SERVER_REGISTRY_INCOMPLETE.key()))
                 .singleElement()

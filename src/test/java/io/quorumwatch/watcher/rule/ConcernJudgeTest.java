@@ -2,6 +2,7 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -119,8 +120,7 @@ class ConcernJudgeTest {
             Instant at = BEGIN.plusSeconds(from).plusSeconds(second);
             Signals.Builder page = new Signals.Builder();
             page.set(Signal.CPU_SECONDS, second);
-            judge.read(new MemberReading(
-                    "kv", "m1", "committee", at, at, null, false, false, page.build(), Map.of(), null, null, null));
+            judge.read(Records.reading("kv", "m1", "committee", at, at, null, false, false, page.build(), Map.of(), null, null, null));
             said.addAll(judge.judge(at));
         }
         return said.stream()
@@ -150,8 +150,7 @@ class ConcernJudgeTest {
         Signals.Builder signals = new Signals.Builder();
         signals.set(Signal.IN_GROUP, 1);
         signals.set(Signal.BONDS, 2);
-        return new MemberReading(
-                "kv", member, "voter", BEGIN, BEGIN, null, false, false, signals.build(), Map.of(), null, null, null);
+        return Records.reading("kv", member, "voter", BEGIN, BEGIN, null, false, false, signals.build(), Map.of(), null, null, null);
     }
 
     private ConcernJudge judgeWith(ThresholdOverride memberDown) {

@@ -2,6 +2,7 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Concern;
@@ -135,20 +136,7 @@ class ConcernWatcherVertxTest {
         vertx.eventBus()
                 .publish(
                         Addresses.reading("acme"),
-                        new MemberReading(
-                                "acme",
-                                member,
-                                "committee",
-                                at,
-                                at,
-                                null,
-                                false,
-                                false,
-                                signals.build(),
-                                Map.of(),
-                                null,
-                                null,
-                                null));
+                        Records.reading("acme", member, "committee", at, at, null, false, false, signals.build(), Map.of(), null, null, null));
     }
 
     /** Its context has done what was asked of it before, and what it said has been heard. */

@@ -2,6 +2,7 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
@@ -32,7 +33,7 @@ class MemberWithoutPageTest {
                         "client",
                         null,
                         MemberConfig.Access.PLAIN,
-                        new MemberConfig.LogSource("file", Map.of("path", "/var/log/client.log"))));
+                        Records.logSource("file", Map.of("path", "/var/log/client.log"))));
         WatchPlan plan = WatchPlan.of(
                 TestClusters.of("acme", "zipnet", Map.of(), Duration.ofSeconds(1), members),
                 Set.of("committee"),
@@ -51,20 +52,7 @@ class MemberWithoutPageTest {
                 signals.set(Signal.ROUNDS_FINALIZED, second / 3);
                 signals.set(Signal.ELECTIONS, 1);
                 signals.set(Signal.GROUP_ACTIVITY, 7 * second);
-                List<Verdict> unused = panel.read(new MemberReading(
-                        "acme",
-                        "server-" + i,
-                        "committee",
-                        now,
-                        now,
-                        null,
-                        false,
-                        false,
-                        signals.build(),
-                        Map.of(),
-                        null,
-                        null,
-                        null));
+                List<Verdict> unused = panel.read(Records.reading("acme", "server-" + i, "committee", now, now, null, false, false, signals.build(), Map.of(), null, null, null));
             }
         }
         assertThat(panel.standing(now).stream()

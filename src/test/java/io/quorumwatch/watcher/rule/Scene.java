@@ -2,6 +2,7 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
@@ -206,20 +207,7 @@ public final class Scene {
             }
             boolean again = restarted;
             restarted = false;
-            return new MemberReading(
-                    "acme",
-                    name,
-                    "committee",
-                    asked,
-                    answered,
-                    null,
-                    extra,
-                    again,
-                    signals(),
-                    links,
-                    identity,
-                    null,
-                    null);
+            return Records.reading("acme", name, "committee", asked, answered, null, extra, again, signals(), links, identity, null, null);
         }
 
         private Signals signals() {
