@@ -1,6 +1,5 @@
 package io.quorumwatch;
 
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig;
@@ -11,7 +10,6 @@ import io.quorumwatch.custom.WatcherOptions;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.internal.HostFutures;
 import io.quorumwatch.internal.VertxSupport;
-import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;
@@ -22,7 +20,6 @@ import io.quorumwatch.runtime.OwnRaftMembers;
 import io.quorumwatch.watcher.registered.Registration;
 import io.quorumwatch.watcher.registered.WatcherRegistry;
 import io.quorumwatch.web.DeferredRouter;
-import io.quorumwatch.web.RouteSet;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -64,23 +61,8 @@ public final class Agent extends VerticleBase {
         this.options = new AgentOptions(options);
     }
 
-    /** Creates an agent that ignores {@code http.web-config-file}, so its HTTP server has neither TLS nor authentication. */
-    public Agent(AgentConfig config, PrometheusMeterRegistry registry) {
-        this(config, registry, Profiles.load(), new SystemClock(), WebConfig.OPEN, List.of());
-    }
-
-    /** Creates an agent from its parts. It {@linkplain AgentOptions#setInterceptEventBus intercepts the event bus}. */
-    public Agent(
-            AgentConfig config,
-            PrometheusMeterRegistry registry,
-            Profiles profiles,
-            AgentClock clock,
-            WebConfig web,
-            List<RouteSet> routes) {
-        this(new AgentRuntime(config, registry, profiles, clock, web, routes).interceptBus());
-    }
-
-    Agent(AgentRuntime runtime) {
+    /** @hidden */
+    public Agent(AgentRuntime runtime) {
         this.runtime = runtime;
         watchers = runtime.registeredWatchers();
     }
@@ -111,7 +93,7 @@ public final class Agent extends VerticleBase {
                         Profiles.load(),
                         new SystemClock(),
                         Agents.loadWebConfig(config),
-                        options.routes(),
+                        List.of(),
                         watchers)
                 .withRaftHandlers(options.raftHandlers());
         return options.interceptsEventBus() ? built.interceptBus() : built;

@@ -1,7 +1,6 @@
 package io.quorumwatch;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
@@ -9,12 +8,10 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.runtime.OwnRaftMembers;
-import io.quorumwatch.web.RouteSet;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +31,6 @@ public final class AgentOptions {
     private static final String CONFIG_FILE = "config-file";
 
     private final JsonObject json;
-    private final List<RouteSet> routes = new ArrayList<>();
     private final Map<String, RaftReplyHandler> raftHandlers = new HashMap<>();
     private @Nullable PrometheusMeterRegistry registry;
     private boolean interceptEventBus;
@@ -49,7 +45,6 @@ public final class AgentOptions {
 
     public AgentOptions(AgentOptions other) {
         this(other.json);
-        routes.addAll(other.routes);
         raftHandlers.putAll(other.raftHandlers);
         registry = other.registry;
         interceptEventBus = other.interceptEventBus;
@@ -114,23 +109,16 @@ public final class AgentOptions {
         return this;
     }
 
-    /** Adds routes beside the agent's own. */
-    public AgentOptions addRoutes(RouteSet more) {
-        routes.add(more);
-        return this;
-    }
-
     /**
-     * Lets the agent inspect every message on the event bus, as those from {@link Agents} do. It is off by default, and needed only to
-     * publish verdicts without {@link Agent#register}, for example from a {@link io.quorumwatch.watcher.rule.ConcernWatcher}, or to send requests to
-     * {@link Addresses#HEALTH} instead of {@link Addresses#HEALTH_REQUEST}.
+     * Lets the agent inspect every message on the event bus. It is off by default, and needed only to publish verdicts without
+     * {@link Agent#register}.
      */
     public AgentOptions setInterceptEventBus(boolean intercept) {
         interceptEventBus = intercept;
         return this;
     }
 
-    /** Returns the settings, including any secrets. The registry, the routes, the handlers and the interception have no JSON form. */
+    /** Returns the settings, including any secrets. The registry, the handlers and the interception have no JSON form. */
     public JsonObject toJson() {
         return json.copy();
     }
@@ -197,10 +185,6 @@ public final class AgentOptions {
 
     Map<String, RaftReplyHandler> raftHandlers() {
         return raftHandlers;
-    }
-
-    List<RouteSet> routes() {
-        return routes;
     }
 
     boolean interceptsEventBus() {

@@ -16,8 +16,6 @@ import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.eventbus.DeliveryOptions;
-import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.healthchecks.HealthChecks;
@@ -209,21 +207,6 @@ class AgentOptionsVertxTest {
         assertThat(up(checks)).isEmpty();
         assertThat(get(base + "/health/kv").statusCode()).isEqualTo(503);
         assertThat(agent.health().status()).isEqualTo(HealthStatus.NOT_READY);
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void interceptsTheBusOnlyOnRequest(boolean intercept, Vertx vertx) throws Exception {
-        var unused = vertx.deployVerticle(new Agent(servingCluster(vertx).setInterceptEventBus(intercept)))
-                .await();
-
-        if (intercept) {
-            assertThat(report(vertx, Addresses.HEALTH).await().components()).isNotEmpty();
-        } else {
-            Future<?> unanswered =
-                    vertx.eventBus().request(Addresses.HEALTH, "", new DeliveryOptions().setSendTimeout(2000));
-            assertThatThrownBy(unanswered::await).isInstanceOf(ReplyException.class);
-        }
     }
 
     private static Future<HealthReport> report(Vertx vertx, String address) {

@@ -39,7 +39,7 @@ class AgentsVertxTest {
     void monitorsAndReloadsWithoutAnHttpServer(Vertx vertx) throws Exception {
         Path file = configuration(vertx, "listen: none");
         PrometheusMeterRegistry registry = VertxMetrics.newRegistry();
-        Agent agent = Agents.fromFile(file, registry);
+        Agent agent = new Agent(new AgentOptions().setConfigFile(file).setRegistry(registry));
 
         assertThat(await(vertx.deployVerticle(agent))).isNotNull();
 
@@ -60,7 +60,8 @@ class AgentsVertxTest {
         String hash = BCrypt.withDefaults().hashToString(4, "test".toCharArray());
         assertThat(Files.writeString(directory.resolve("web.yaml"), "basic_auth_users: {user: '" + hash + "'}"))
                 .exists();
-        Agent agent = Agents.fromFile(configuration(vertx, "listen: '127.0.0.1:0', web-config-file: web.yaml"));
+        Agent agent = new Agent(new AgentOptions()
+                .setConfigFile(configuration(vertx, "listen: '127.0.0.1:0', web-config-file: web.yaml")));
 
         assertThat(await(vertx.deployVerticle(agent))).isNotNull();
 
@@ -74,7 +75,7 @@ class AgentsVertxTest {
     void aReloadWithoutWebConfigurationKeepsTheLatestUsers(Vertx vertx) throws Exception {
         Path file = configuration(vertx, "listen: '127.0.0.1:0', web-config-file: web.yaml");
         WebConfig revoked = users(file, "old");
-        Agent agent = Agents.fromFile(file);
+        Agent agent = new Agent(new AgentOptions().setConfigFile(file));
         assertThat(await(vertx.deployVerticle(agent))).isNotNull();
         AgentConfig config = Agents.loadConfig(file);
         WebConfig rotated = users(file, "new");

@@ -82,7 +82,7 @@ class ArchitectureTest {
 
     /** What hears and speaks on the bus, and does nothing else. */
     private static final String SHELLS = ".*\\.(ConcernWatcher|UniverseWatcher|SelfWatcher|WatchedCluster"
-            + "|HealthAggregator|FindingsPublisher|VerdictAddresses|ReportRequests|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
+            + "|HealthAggregator|FindingsPublisher|VerdictAddresses|IncidentTracker|TrackedCluster|Journal|HistoryRecorder)(\\$.*)?";
 
     @Test
     void eachLayerUsesOnlyThoseBeforeIt() {

@@ -9,13 +9,11 @@ import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.subscriber.ClusterSubscription;
 import io.quorumwatch.testing.Waiting;
-import io.quorumwatch.testing.process.HttpProbe;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
-import java.net.URI;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -56,12 +54,8 @@ class HostCallbacksVertxTest {
     }
 
     @Test
-    void aWatcherARouteAndEachKindOfRaftSupplierAreReported(Vertx vertx) throws Exception {
+    void aWatcherAndEachKindOfRaftSupplierAreReported(Vertx vertx) throws Exception {
         Agent agent = new Agent(new AgentOptions()
-                .setListen("127.0.0.1:0")
-                .addRoutes(router -> router.get("/own").handler(request -> {
-                    throw new IllegalStateException("route");
-                }))
                 .addRaftGroup("a", "n1", RaftReplyHandler.create(() -> {
                     throw new IllegalStateException("direct");
                 }))
@@ -76,9 +70,7 @@ class HostCallbacksVertxTest {
         });
         vertx.deployVerticle(agent).await();
 
-        HttpProbe http = new HttpProbe(URI.create("http://" + agent.listen()));
-        assertThat(http.get("/own").status()).isEqualTo(500);
-        await(() -> assertThat(reported).containsOnly("route", "direct", "blocking", "async", "watcher"));
+        await(() -> assertThat(reported).containsOnly("direct", "blocking", "async", "watcher"));
     }
 
     @Test

@@ -13,18 +13,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class HostExtensionsVertxTest {
 
     @Test
-    void theAgentUsesTheHostsRoutesAndRegistry(Vertx vertx) throws Exception {
+    void theAgentUsesTheHostsRegistry(Vertx vertx) throws Exception {
         EmbeddingHost host = new EmbeddingHost(vertx);
         PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         registry.counter("host.jobs").increment();
-        Agent agent = new Agent(host.options("kv")
-                .setRegistry(registry)
-                .addRoutes(router -> router.get("/own").handler(request -> {
-                    var unusedResponse = request.end("from the host");
-                })));
+        Agent agent = new Agent(host.options("kv").setRegistry(registry));
         var unused = vertx.deployVerticle(agent).await();
 
-        assertThat(host.get(agent, "/own")).isEqualTo("from the host");
         assertThat(host.get(agent, "/metrics")).contains("host_jobs_total", "quorumwatch_");
     }
 }

@@ -14,6 +14,7 @@ import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.TestAgents;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.MessageConsumer;
@@ -89,7 +90,7 @@ class LogFloodVertxTest {
     @Test
     void everyLineIsAccountedForAndTheAgentGoesOn(Vertx vertx) throws Exception {
         FakeMember member = FakeMember.start(vertx, FakeAnswer.page(""));
-        Agent agent = new Agent(config(member), VertxMetrics.newRegistry());
+        Agent agent = TestAgents.of(config(member), VertxMetrics.newRegistry());
         assertThat(vertx.deployVerticle(agent).await(Waiting.SECONDS, TimeUnit.SECONDS))
                 .isNotNull();
         CountDownLatch rounds = new CountDownLatch(SENDERS * BODIES);

@@ -9,6 +9,7 @@ import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.runtime.AgentRuntime;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -163,7 +164,8 @@ class MaintenanceIT {
     private void start() throws Exception {
         WebConfig web =
                 new WebConfig(null, Map.of("reader", BCrypt.withDefaults().hashToString(4, "password".toCharArray())));
-        agent = new Agent(config, VertxMetrics.newRegistry(), Profiles.load(), time, web, List.of());
+        agent = new Agent(new AgentRuntime(config, VertxMetrics.newRegistry(), Profiles.load(), time, web, List.of())
+                .interceptBus());
         time.await(vertx.deployVerticle(agent));
     }
 

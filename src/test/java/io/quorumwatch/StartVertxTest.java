@@ -2,7 +2,6 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.MemberReading;
@@ -11,6 +10,9 @@ import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.runtime.AgentRuntime;
+import io.quorumwatch.testing.Records;
+import io.quorumwatch.testing.TestAgents;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.Future;
@@ -53,13 +55,18 @@ class StartVertxTest {
         looks.completion().await(Waiting.SECONDS, TimeUnit.SECONDS);
         // With an HTTP server, the stop would wait for the clock too.
         AgentConfig config = whole.config(clusters);
-        Agent agent = new Agent(
-                Records.agentConfig(config.agent(), AgentConfig.HttpSettings.DISABLED, config.notification(), config.clusters()),
-                VertxMetrics.newRegistry(),
-                Profiles.load(),
-                new VirtualTime(),
-                WebConfig.OPEN,
-                List.of());
+        Agent agent = new Agent(new AgentRuntime(
+                        Records.agentConfig(
+                                config.agent(),
+                                AgentConfig.HttpSettings.DISABLED,
+                                config.notification(),
+                                config.clusters()),
+                        VertxMetrics.newRegistry(),
+                        Profiles.load(),
+                        new VirtualTime(),
+                        WebConfig.OPEN,
+                        List.of())
+                .interceptBus());
         int before = vertx.deploymentIDs().size();
 
         Future<String> started = vertx.deployVerticle(agent);
@@ -88,7 +95,7 @@ class StartVertxTest {
         MessageConsumer<HealthReport> reports =
                 vertx.eventBus().localConsumer(Addresses.HEALTH, message -> firstReport.tryComplete(message.body()));
         reports.completion().await(Waiting.SECONDS, TimeUnit.SECONDS);
-        Agent agent = new Agent(whole.config(kv), VertxMetrics.newRegistry());
+        Agent agent = TestAgents.of(whole.config(kv), VertxMetrics.newRegistry());
 
         Future<String> started = vertx.deployVerticle(agent);
         Future<Void> reloaded = firstReport.future().compose(report -> agent.reload(changed));

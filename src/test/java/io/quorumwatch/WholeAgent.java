@@ -91,8 +91,9 @@ final class WholeAgent {
     }
 
     void start(String... clusters) throws Exception {
-        Agent agent =
-                new Agent(config(clusters), VertxMetrics.newRegistry(), profiles, time, WebConfig.OPEN, List.of());
+        Agent agent = new Agent(new AgentRuntime(
+                        config(clusters), VertxMetrics.newRegistry(), profiles, time, WebConfig.OPEN, List.of())
+                .interceptBus());
         running = agent;
         deployment = time.await(vertx.deployVerticle(agent, AgentRuntime.standalone()));
     }

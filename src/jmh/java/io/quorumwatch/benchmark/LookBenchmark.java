@@ -1,7 +1,6 @@
 package io.quorumwatch.benchmark;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.Agent;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.Condition;
@@ -12,6 +11,7 @@ import io.quorumwatch.metrics.MeasuredVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.TestAgents;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.lang.management.ManagementFactory;
@@ -133,7 +133,7 @@ public class LookBenchmark {
                 }
             });
         }
-        String unused = running.deployVerticle(new Agent(configuration(listening.ports()), registry))
+        String unused = running.deployVerticle(TestAgents.of(configuration(listening.ports()), registry))
                 .await(30, TimeUnit.SECONDS);
         members = listening;
         vertx = running;

@@ -28,8 +28,8 @@ public final class Addresses {
      *
      * <p><b>Sent by</b> the health aggregator, the only sender. <b>When</b>: each time that status, causes, an incident, or the status,
      * reason or severity of a component have changed; never merely because time has passed. Changes in quick succession share a report, and a
-     * fleet's bus gets at most one a second. A {@code request} here is answered only by an agent that intercepts the bus; use
-     * {@link #HEALTH_REQUEST} instead. <b>Order</b>: {@code generatedAt} never goes back. <b>Repetition</b>: two
+     * fleet's bus gets at most one a second. To ask for the current report, use
+     * {@link #HEALTH_REQUEST}. <b>Order</b>: {@code generatedAt} never goes back. <b>Repetition</b>: two
      * reports in a row may say the same status, for another reason. <b>Silence</b> means that nothing has changed, or that the agent is
      * gone: who must know which, asks there and takes a failed reply as {@code not_ready}.
      */
@@ -57,8 +57,7 @@ public final class Addresses {
     /**
      * A {@code request} returns the current {@link HealthReport} of one agent on the bus. The body is ignored.
      *
-     * <p>Use this instead of {@link #HEALTH} from another JVM, where a request to that address may reach a subscriber instead of an agent.
-     * <b>Silence</b> or a failure means {@code not_ready}; a retry may reach another agent.
+     * <p><b>Silence</b> or a failure means {@code not_ready}; a retry may reach another agent.
      */
     public static final String HEALTH_REQUEST = "quorumwatch.health.request";
 

@@ -71,7 +71,23 @@ public record Incident(
             Severity severity,
             List<IncidentCondition> conditions,
             List<RankedCause> causes) {
-        this(watched, id, state, at, openedAt, resolvedAt, severity, conditions, causes, null, null, null, List.of(), null, null, List.of());
+        this(
+                watched,
+                id,
+                state,
+                at,
+                openedAt,
+                resolvedAt,
+                severity,
+                conditions,
+                causes,
+                null,
+                null,
+                null,
+                List.of(),
+                null,
+                null,
+                List.of());
     }
 
     /** The same, with something else having just happened to it. */

@@ -85,7 +85,24 @@ public record MemberReading(
             ScrapeFailure failure,
             @Nullable String error,
             boolean extra) {
-        return new MemberReading(watched, member, role, askedAt, givenUpAt, failure, extra, false, Signals.NONE, Map.of(), null, null, null, error, null, MemberStatus.NONE, null);
+        return new MemberReading(
+                watched,
+                member,
+                role,
+                askedAt,
+                givenUpAt,
+                failure,
+                extra,
+                false,
+                Signals.NONE,
+                Map.of(),
+                null,
+                null,
+                null,
+                error,
+                null,
+                MemberStatus.NONE,
+                null);
     }
 
     /** The same look, as one that shows these signals. */

@@ -55,7 +55,20 @@ public record MemberStatus(
 
     /** The status of a member whose profile has no probes of its own. */
     public static MemberStatus of(@Nullable Connection connection) {
-        return new MemberStatus(connection, null, null, null, List.of(), false, null, null, null, List.of(), List.of(), List.of(), Map.of());
+        return new MemberStatus(
+                connection,
+                null,
+                null,
+                null,
+                List.of(),
+                false,
+                null,
+                null,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of());
     }
 
     /** A copy with these client checks. */

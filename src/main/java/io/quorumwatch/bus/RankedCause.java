@@ -63,7 +63,22 @@ public record RankedCause(
             String next,
             List<String> explains,
             boolean recovered) {
-        this(cause, likelihood, subjects, supporting, against, unknown, next, explains, recovered, null, false, false, List.of(), false, null);
+        this(
+                cause,
+                likelihood,
+                subjects,
+                supporting,
+                against,
+                unknown,
+                next,
+                explains,
+                recovered,
+                null,
+                false,
+                false,
+                List.of(),
+                false,
+                null);
     }
 
     /** An active cause that is not linked to conditions. */
@@ -105,7 +120,22 @@ public record RankedCause(
 
     /** Returns this cause with another step, which restarts nothing. */
     public RankedCause withHarmlessStep(String step) {
-        return new RankedCause(cause, likelihood, subjects, supporting, against, unknown, step, explains, recovered, headline, false, alternative, List.of(), proven, null);
+        return new RankedCause(
+                cause,
+                likelihood,
+                subjects,
+                supporting,
+                against,
+                unknown,
+                step,
+                explains,
+                recovered,
+                headline,
+                false,
+                alternative,
+                List.of(),
+                proven,
+                null);
     }
 
     /** Returns this cause with a caveat added to its step. The caveat replaces a first step that orders a restart. */

@@ -1,7 +1,6 @@
 package io.quorumwatch.bus;
 
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
@@ -93,15 +92,6 @@ public final class Signals {
         return builder;
     }
 
-    /** A copy without the given signals. */
-    public Signals without(Collection<Signal> dropped) {
-        Builder builder = toBuilder();
-        for (Signal signal : dropped) {
-            builder.values[signal.ordinal()] = Double.NaN;
-        }
-        return builder.build();
-    }
-
     @Override
     public boolean equals(Object other) {
         return other instanceof Signals signals && Arrays.equals(values, signals.values) && named.equals(signals.named);
@@ -147,12 +137,6 @@ public final class Signals {
         /** The value set so far for a built-in or profile-defined signal, or {@code NaN}. */
         public double get(String name) {
             return lookUp(name, values, named);
-        }
-
-        /** Adds to the signal; a missing one counts as 0. */
-        public void add(Signal signal, double value) {
-            double present = values[signal.ordinal()];
-            values[signal.ordinal()] = Double.isNaN(present) ? value : present + value;
         }
 
         /** What has been set so far, or {@code NaN}. */

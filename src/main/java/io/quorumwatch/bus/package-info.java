@@ -3,9 +3,7 @@
  *
  * <p>Every message is an immutable record. Sources send {@link io.quorumwatch.bus.MemberReading}s, judges
  * answer with {@link io.quorumwatch.bus.Verdict}s, the desk sums them up in a {@link io.quorumwatch.bus.HealthReport}.
- * {@link io.quorumwatch.bus.Addresses} says who sends what, how often, in which order, and what silence means. Whoever listens to
- * verdicts may remember them by {@link io.quorumwatch.bus.LastWord}s in a {@link io.quorumwatch.bus.TopicTable}, which cost little
- * while what stands is only repeated.
+ * {@link io.quorumwatch.bus.Addresses} says who sends what, how often, in which order, and what silence means.
  *
  * <p>This package imports nothing else of the project, so that a subscriber needs to know nothing else.
  */

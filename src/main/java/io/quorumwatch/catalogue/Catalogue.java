@@ -42,7 +42,8 @@ public final class Catalogue {
             Topology topology,
             @Nullable ServiceNeeds service) {
 
-        static final Traits NONE = new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null);
+        static final Traits NONE =
+                new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null);
 
         public Traits {
             capabilities = Set.copyOf(capabilities);

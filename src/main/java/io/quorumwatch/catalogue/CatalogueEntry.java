@@ -43,7 +43,18 @@ public record CatalogueEntry(
             List<String> explains,
             List<String> needs,
             @Nullable ThresholdRule rule) {
-        this(spec, availability, summary, description, remedy, blindSpot, explains, needs, rule, spec instanceof Condition builtIn && builtIn.secondOpinion(), spec instanceof Condition builtIn ? WorsenedByRestart.of(builtIn) : WorsenedByRestart.ANY);
+        this(
+                spec,
+                availability,
+                summary,
+                description,
+                remedy,
+                blindSpot,
+                explains,
+                needs,
+                rule,
+                spec instanceof Condition builtIn && builtIn.secondOpinion(),
+                spec instanceof Condition builtIn ? WorsenedByRestart.of(builtIn) : WorsenedByRestart.ANY);
     }
 
     /** The defaults of a built-in condition. */

@@ -15,11 +15,6 @@ public final class Explanation {
 
     private Explanation() {}
 
-    /** The description with default limits and terms. {@link WatchPlan#text()} renders it for a configured cluster. */
-    public static String of(Condition condition) {
-        return ConditionText.withDefaults(template(condition));
-    }
-
     /** The limits that the description quotes, in order. */
     public static List<Limit> limits(Condition condition) {
         return ConditionText.placeholders(template(condition)).stream()

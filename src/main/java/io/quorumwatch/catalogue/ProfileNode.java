@@ -174,17 +174,6 @@ public final class ProfileNode {
         merged.forEach(source -> collect(source, entries, visited));
     }
 
-    /** A view of this mapping with the given keys only. */
-    public ProfileNode select(Collection<String> keys) {
-        if (!(node instanceof MappingNode mapping)) {
-            return this;
-        }
-        List<NodeTuple> selected = mapping.getValue().stream()
-                .filter(tuple -> tuple.getKeyNode() instanceof ScalarNode key && keys.contains(key.getValue()))
-                .toList();
-        return at(line, path, new MappingNode(Tag.MAP, selected, mapping.getFlowStyle()));
-    }
-
     /** The items of a list. A single value counts as a list of one, and an absent value as an empty list. */
     public List<ProfileNode> items() {
         if (!(node instanceof SequenceNode sequence)) {

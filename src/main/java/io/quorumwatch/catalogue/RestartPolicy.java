@@ -60,8 +60,7 @@ public record RestartPolicy(
             String message,
             Threshold above,
             boolean protectsData,
-            Set<String> unless) {
-    }
+            Set<String> unless) {}
 
     /**
      * Says what a safe restart of a running member interrupts, or what must follow it.
@@ -70,8 +69,8 @@ public record RestartPolicy(
      * @param signal if not null, it applies only while this signal of the member is above the threshold
      * @param outage whether the cluster serves no clients while the member is down
      */
-    public record Warning(Set<String> roles, @Nullable String signal, Threshold above, String message, boolean outage) {
-    }
+    public record Warning(
+            Set<String> roles, @Nullable String signal, Threshold above, String message, boolean outage) {}
 
     /**
      * The reads that a member answers while its cluster has no leader.
@@ -107,8 +106,7 @@ public record RestartPolicy(
             Set<String> despite,
             @Nullable String cause,
             @Nullable Fault fault,
-            List<Refusal> refusals) {
-    }
+            List<Refusal> refusals) {}
 
     /** Returns the profile's policy, or throws the profile's usual error if the section is invalid. */
     public static RestartPolicy of(Catalogue catalogue) {

@@ -199,16 +199,6 @@ public final class WatchPlan {
         return limits;
     }
 
-    /** Whether the other plan is for the same cluster, perhaps judged by other rules: any member is looked at in the same place. */
-    public boolean isOfSameCluster(WatchPlan other) {
-        return watched.equals(other.watched) && anyIn(other.addresses());
-    }
-
-    /** Whether the condition is judged of this subject: a member, a link {@code a->b} of two, or with null the cluster as a whole. */
-    public boolean judges(Condition condition, @Nullable String subject) {
-        return judges((ConditionSpec) condition, subject);
-    }
-
     /** Whether any condition is evaluated for this subject. */
     public boolean judges(ConditionSpec condition, @Nullable String subject) {
         return judged.contains(condition) && (subject == null || knows(subject));

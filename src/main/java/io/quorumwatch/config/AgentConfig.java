@@ -55,11 +55,6 @@ public record AgentConfig(
         return new AgentConfig(agent, http, changed, clusters, maintenance, fleet, guard);
     }
 
-    /** Returns a copy with other maintenance windows. */
-    public AgentConfig withMaintenance(List<Maintenance> changed) {
-        return new AgentConfig(agent, http, notification, clusters, changed, fleet, guard);
-    }
-
     /** Returns a copy with other fleet settings; null makes it a single agent. */
     public AgentConfig withFleet(@Nullable FleetConfig changed) {
         return new AgentConfig(agent, http, notification, clusters, maintenance, changed, guard);
@@ -127,7 +122,8 @@ public record AgentConfig(
             List<String> acknowledgeUsers) {
 
         /** No HTTP server ({@code listen: none}). */
-        public static final HttpSettings DISABLED = new HttpSettings("127.0.0.1", 0, null, false, null, null, null, List.of());
+        public static final HttpSettings DISABLED =
+                new HttpSettings("127.0.0.1", 0, null, false, null, null, null, List.of());
 
         public HttpSettings {
             acknowledgeUsers = List.copyOf(acknowledgeUsers);

@@ -63,11 +63,6 @@ public final class ConfigLoader {
     }
 
     /** Like {@link #load}, without the files that hold secrets, keys or certificates. An agent cannot run with the result. */
-    public static AgentConfig loadSyntaxOnly(Path file, ConfigVocabulary vocabulary) throws InvalidConfigException {
-        return loadSyntaxOnly(file, vocabulary, warning -> {});
-    }
-
-    /** Internal: also passes on the mistakes that do not prevent loading. */
     public static AgentConfig loadSyntaxOnly(Path file, ConfigVocabulary vocabulary, Consumer<ConfigProblem> warnings)
             throws InvalidConfigException {
         String text = ConfigFile.read(file, new Problems(file.toString()));

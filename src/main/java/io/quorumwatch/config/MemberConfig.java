@@ -97,7 +97,15 @@ public record MemberConfig(
                 @Nullable Path caFile,
                 @Nullable String serverName,
                 boolean insecureSkipVerify) {
-            this(bearerTokenFile, basicUser, basicPasswordFile, caFile, serverName, insecureSkipVerify, null, ClientOptions.NONE);
+            this(
+                    bearerTokenFile,
+                    basicUser,
+                    basicPasswordFile,
+                    caFile,
+                    serverName,
+                    insecureSkipVerify,
+                    null,
+                    ClientOptions.NONE);
         }
 
         /** No credentials, the system's certificates. */

@@ -40,11 +40,6 @@ public final class ProfileFiles {
         return root;
     }
 
-    /** Reports an error in a profile as an error in the configuration. */
-    public static InvalidConfigException invalid(ConfigProblem problem) {
-        return new InvalidConfigException(List.of(problem), 0);
-    }
-
     /** Reports the errors of several profiles, of which there is at least one. */
     public static InvalidConfigException invalid(List<ConfigProblem> problems) {
         int shown = Math.min(problems.size(), Problems.LIMIT);

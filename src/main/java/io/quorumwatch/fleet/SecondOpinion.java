@@ -174,7 +174,15 @@ final class SecondOpinion {
     /** A suppressed universe incident cannot page in place of the condition. */
     private static IncidentCondition withoutUniverseInhibition(IncidentCondition each) {
         return each.heldBackBy() == HeldBackBy.UNIVERSE_INCIDENT
-                ? new IncidentCondition(each.condition(), each.subject(), each.severity(), each.since(), true, null, each.flapping(), false)
+                ? new IncidentCondition(
+                        each.condition(),
+                        each.subject(),
+                        each.severity(),
+                        each.since(),
+                        true,
+                        null,
+                        each.flapping(),
+                        false)
                 : each;
     }
 }

@@ -56,7 +56,6 @@ public final class HealthAggregator extends VerticleBase {
     private final AgentClock clock;
     private final Aggregation aggregation;
     private final HealthState health;
-    private final ReportRequests requests;
     private final Map<String, MessageConsumer<ScrapeRound>> states = new HashMap<>();
     private final AddedClusters added = new AddedClusters();
     private HealthStatus publishedStatus = HealthStatus.NOT_READY;
@@ -80,7 +79,6 @@ public final class HealthAggregator extends VerticleBase {
         this.clock = clock;
         health = new HealthState(identity, clock.wall());
         aggregation = new Aggregation(clusters, health);
-        requests = new ReportRequests(snapshot);
     }
 
     /** Call before deployment. */
@@ -89,8 +87,7 @@ public final class HealthAggregator extends VerticleBase {
     }
 
     /**
-     * Also answers requests to {@link Addresses#HEALTH} and accepts verdicts that others publish. Both need interceptors, which see every
-     * message on the bus. Call before deployment.
+     * Also accepts verdicts that others publish. That needs an interceptor, which sees every message on the bus. Call before deployment.
      */
     public void interceptBus() {
         intercepting = true;
@@ -106,13 +103,10 @@ public final class HealthAggregator extends VerticleBase {
         new PollLoop(Timers.of(vertx), clock, REFRESH, this::show).start(REFRESH, LoopMonitor.PERIOD);
         VerdictAddresses addresses = new VerdictAddresses(bus, intercepting);
         verdictAddresses = addresses;
-        Future<Void> answering = Future.succeededFuture();
         if (intercepting) {
-            bus.addInboundInterceptor(requests).addOutboundInterceptor(addresses);
-            answering = bus.localConsumer(Addresses.HEALTH, answeredByInterceptor -> {})
-                    .completion();
+            bus.addOutboundInterceptor(addresses);
         }
-        teardown = () -> bus.removeInboundInterceptor(requests).removeOutboundInterceptor(addresses);
+        teardown = () -> bus.removeOutboundInterceptor(addresses);
         Consumer<TableChange> subscribers = LocalChannel.TABLES
                 .publisher(bus)
                 .andThen(addresses::publish)
@@ -128,7 +122,6 @@ public final class HealthAggregator extends VerticleBase {
                 LocalChannel.HEARTBEATS
                         .subscribe(bus, heartbeat -> change(() -> accept(heartbeat, subscribers, repeaters)))
                         .completion(),
-                answering,
                 bus.<AgentDoubt>localConsumer(Addresses.DOUBT, doubt -> change(() -> health.accept(doubt.body())))
                         .completion(),
                 bus.<Incident>localConsumer(

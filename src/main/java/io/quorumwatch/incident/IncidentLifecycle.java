@@ -430,8 +430,24 @@ public final class IncidentLifecycle {
                 FACT_SELECTION,
                 () -> new IncidentFacts(file, now).endings(causes).toList(),
                 List::of);
-        Incident last = new Incident(before.watched(), before.id(), before.state(), now, before.openedAt(), null, conditions.highestSeverity(), conditions.published(), causes, null, null, timer.durations(), Stream.concat(facts(before, null, now).stream(), endings.stream())
-                        .toList(), null, outage.since(before.openedAt()), List.of());
+        Incident last = new Incident(
+                before.watched(),
+                before.id(),
+                before.state(),
+                now,
+                before.openedAt(),
+                null,
+                conditions.highestSeverity(),
+                conditions.published(),
+                causes,
+                null,
+                null,
+                timer.durations(),
+                Stream.concat(facts(before, null, now).stream(), endings.stream())
+                        .toList(),
+                null,
+                outage.since(before.openedAt()),
+                List.of());
         open = null;
         resolvedAt = now;
         conditions.reset();

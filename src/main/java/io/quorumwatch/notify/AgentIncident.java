@@ -285,7 +285,22 @@ final class AgentIncident {
             case REMOVAL_STALLED -> "the removal of the pod " + subject + " has stalled";
             default -> null;
         };
-        return new RankedCause(key, Likelihood.VERY_LIKELY, Stream.ofNullable(subject).toList(), stalled ? List.of() : List.of(failure.error()), List.of(), List.of(), stalled ? failure.error() : step(key), List.of(key), false, headline, false, false, List.of(), false, null)
+        return new RankedCause(
+                        key,
+                        Likelihood.VERY_LIKELY,
+                        Stream.ofNullable(subject).toList(),
+                        stalled ? List.of() : List.of(failure.error()),
+                        List.of(),
+                        List.of(),
+                        stalled ? failure.error() : step(key),
+                        List.of(key),
+                        false,
+                        headline,
+                        false,
+                        false,
+                        List.of(),
+                        false,
+                        null)
                 .asProven();
     }
 

@@ -332,8 +332,24 @@ final class Dispatcher {
     private static Incident noIncident(String cluster, Instant at, @Nullable Resolution resolution) {
         List<String> none = List.of();
         String evidence = "the agent has no complete record of what it sent before it restarted";
-        return new Incident(cluster, cluster + "-unrecorded-" + at.toEpochMilli(), IncidentState.RESOLVED, at, at, at, Severity.INFO, List.of(), List.of(new RankedCause(
-                        RankedCause.UNKNOWN, Likelihood.POSSIBLE, none, List.of(evidence), none, none, "")), resolution, null, null, List.of(), null, null, List.of());
+        return new Incident(
+                cluster,
+                cluster + "-unrecorded-" + at.toEpochMilli(),
+                IncidentState.RESOLVED,
+                at,
+                at,
+                at,
+                Severity.INFO,
+                List.of(),
+                List.of(new RankedCause(
+                        RankedCause.UNKNOWN, Likelihood.POSSIBLE, none, List.of(evidence), none, none, "")),
+                resolution,
+                null,
+                null,
+                List.of(),
+                null,
+                null,
+                List.of());
     }
 
     private ClusterContext context(String alias, String cluster) {

@@ -37,7 +37,15 @@ final class ReceiverNames {
         Map<ReceiverConfig, ReceiverConfig> distinct = new LinkedHashMap<>();
         for (ReceiverConfig each : settings.receivers()) {
             distinct.putIfAbsent(
-                    new ReceiverConfig(each.kind(), url(each) + ReceiverFactory.integration(each).address(), null, each.access(), each.secret(), each.minSeverity(), each.match(), false),
+                    new ReceiverConfig(
+                            each.kind(),
+                            url(each) + ReceiverFactory.integration(each).address(),
+                            null,
+                            each.access(),
+                            each.secret(),
+                            each.minSeverity(),
+                            each.match(),
+                            false),
                     each);
         }
         Collection<ReceiverConfig> configs = distinct.values();

@@ -129,7 +129,24 @@ final class SampleIncident {
         });
         Signals.Builder signals = real.signals().toBuilder();
         signals.set(Signal.BONDS, Math.max(0, real.signals().get(Signal.BONDS) - stopped.size()));
-        return new MemberReading(real.watched(), real.member(), real.role(), clock.wall(), clock.wall(), real.failure(), false, false, signals.build(), links, real.identity(), real.group(), real.network(), real.error(), real.complaint(), real.status(), null);
+        return new MemberReading(
+                real.watched(),
+                real.member(),
+                real.role(),
+                clock.wall(),
+                clock.wall(),
+                real.failure(),
+                false,
+                false,
+                signals.build(),
+                links,
+                real.identity(),
+                real.group(),
+                real.network(),
+                real.error(),
+                real.complaint(),
+                real.status(),
+                null);
     }
 
     private void accept(MemberReading reading) {

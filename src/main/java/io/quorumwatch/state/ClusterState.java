@@ -481,11 +481,6 @@ public final class ClusterState {
         return history.replaced();
     }
 
-    /** Whether a leader is committing entries that need a majority, which proves a quorum however few members are reachable. */
-    public boolean majorityCommits(Instant now) {
-        return pictures.committingLeader(this, now) != null;
-    }
-
     /** Whether the address leads to a process of another group than those of the joined members, so that the member itself is not watched. */
     boolean isForeign(ObservedMember member) {
         String group = member.group();

@@ -2,7 +2,6 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.catalogue.ClusterTerms;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import java.time.Instant;
@@ -209,7 +208,17 @@ public record Membership(
         }
         // The committee-size parameter may or may not include learners.
         int votes = Math.min(size, voters.size() + Math.max(0, size - group.size()));
-        return new Membership(group, voters, duplicates, size, votes, unconfirmed, false, quorum(plan, members, votes), List.of(), List.of());
+        return new Membership(
+                group,
+                voters,
+                duplicates,
+                size,
+                votes,
+                unconfirmed,
+                false,
+                quorum(plan, members, votes),
+                List.of(),
+                List.of());
     }
 
     private static int quorum(WatchPlan plan, List<ObservedMember> members, int votes) {

@@ -292,11 +292,6 @@ public final class ObservedMember {
         return last == null ? null : last.linkTo(peer.name(), peer.lastSuccess());
     }
 
-    /** Like {@link #linkTo}, but null if the latest scrape failed. */
-    public @Nullable Boolean currentLinkTo(ObservedMember peer) {
-        return up() ? linkTo(peer) : null;
-    }
-
     /** The value in the latest scrape; NaN if that failed. */
     public double current(Signal signal) {
         return up() ? signals().get(signal) : Double.NaN;

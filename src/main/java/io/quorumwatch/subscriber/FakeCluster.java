@@ -177,7 +177,23 @@ public final class FakeCluster {
                 List.of(),
                 List.of(),
                 "Start the members.");
-        incident = new Incident(name, Incident.idOf(name, opened), incident == null ? IncidentState.OPENED : IncidentState.CHANGED, opened, opened, null, severity, List.of(new IncidentCondition(condition, null, severity, opened, firing, null)), List.of(cause), null, impact, Durations.ZERO, List.of(), summary, severity.pages() ? Outage.starting(opened, true).withServingSince(firing ? null : opened) : null, List.of());
+        incident = new Incident(
+                name,
+                Incident.idOf(name, opened),
+                incident == null ? IncidentState.OPENED : IncidentState.CHANGED,
+                opened,
+                opened,
+                null,
+                severity,
+                List.of(new IncidentCondition(condition, null, severity, opened, firing, null)),
+                List.of(cause),
+                null,
+                impact,
+                Durations.ZERO,
+                List.of(),
+                summary,
+                severity.pages() ? Outage.starting(opened, true).withServingSince(firing ? null : opened) : null,
+                List.of());
     }
 
     private String member(String member) {

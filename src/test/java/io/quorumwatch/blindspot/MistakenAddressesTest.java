@@ -3,12 +3,12 @@ package io.quorumwatch.blindspot;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.Map;
@@ -25,7 +25,8 @@ class MistakenAddressesTest {
             WatchPlan.of(TestClusters.of("kv", "etcd", Map.of(), "a", "b", "c"), Set.of("member"), Map.of()));
 
     private void page(String member, @Nullable String identity, Map<String, Boolean> links) {
-        boolean other = file.read(Records.reading("kv", member, "member", AT, AT, null, false, false, Signals.NONE, links, identity, null, null));
+        boolean other = file.read(Records.reading(
+                "kv", member, "member", AT, AT, null, false, false, Signals.NONE, links, identity, null, null));
         assertThat(other).isTrue();
     }
 

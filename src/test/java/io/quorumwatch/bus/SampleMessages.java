@@ -17,7 +17,20 @@ final class SampleMessages {
     static final Verdict VERDICT =
             verdictWith(Map.of("leaders", List.of("server-1", "server-3"), "committee_size", 3L, "share", 0.5));
 
-    static final MemberReading READING = Records.reading("acme.mainnet", "server-1", "committee", START, START.plusMillis(4), null, false, true, signals(), Map.of("server-2", true, "server-3", false), null, "5d0c", null);
+    static final MemberReading READING = Records.reading(
+            "acme.mainnet",
+            "server-1",
+            "committee",
+            START,
+            START.plusMillis(4),
+            null,
+            false,
+            true,
+            signals(),
+            Map.of("server-2", true, "server-3", false),
+            null,
+            "5d0c",
+            null);
 
     static final HealthReport REPORT = new HealthReport(
             HealthStatus.NOT_READY,

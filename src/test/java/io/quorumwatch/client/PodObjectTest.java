@@ -2,10 +2,10 @@ package io.quorumwatch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.testing.Pods;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -9,6 +9,7 @@ import io.quorumwatch.metrics.MeasuredVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.TestAgents;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;
@@ -63,7 +64,7 @@ class HttpOutputVertxTest {
                 .replace(":28103", ":" + serve("mosaik-member.prom"))
                 .replace(":28102", ":" + FreePorts.takeStable(1).get(0));
         Files.createFile(directory.resolve("server-1.log"));
-        Agent agent = new Agent(Released.load(Files.writeString(directory.resolve("agent.yaml"), yaml)), registry);
+        Agent agent = TestAgents.of(Released.load(Files.writeString(directory.resolve("agent.yaml"), yaml)), registry);
         Waiting.await(vertx.deployVerticle(agent));
         http = new HttpProbe(URI.create("http://" + agent.listen()));
     }

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.config.MemberConfig.LogSource;
+import io.quorumwatch.testing.Records;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -167,7 +166,9 @@ class ConfigLoaderTest {
                 .containsExactly(
                         Records.logSource("journal", Map.of("unit", "etcd@a.service")),
                         Records.logSource("gateway", Map.of("url", "http://b:19531/entries", "unit", "etcd")),
-                        Records.logSource("file", Map.of("path", directory.resolve("logs/c.log").toString())),
+                        Records.logSource(
+                                "file",
+                                Map.of("path", directory.resolve("logs/c.log").toString())),
                         Records.logSource("file", Map.of("path", "/var/log/d.log")),
                         Records.logSource("push", Map.of("token-file", token.toString())));
     }
@@ -185,7 +186,16 @@ class ConfigLoaderTest {
 
         assertThat(cluster.members()).isEmpty();
         assertThat(cluster.discover())
-                .isEqualTo(new DiscoverConfig(List.of("targets/*.json", "more.yml"), directory, "members.kv.internal", "AAAA", 2379, MemberConfig.Access.PLAIN, false, null, null));
+                .isEqualTo(new DiscoverConfig(
+                        List.of("targets/*.json", "more.yml"),
+                        directory,
+                        "members.kv.internal",
+                        "AAAA",
+                        2379,
+                        MemberConfig.Access.PLAIN,
+                        false,
+                        null,
+                        null));
     }
 
     @Test

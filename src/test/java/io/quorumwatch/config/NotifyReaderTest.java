@@ -3,12 +3,12 @@ package io.quorumwatch.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.ClientOptions.Login;
 import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.testing.MockReceiver;
+import io.quorumwatch.testing.Records;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;

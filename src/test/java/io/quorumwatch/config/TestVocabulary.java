@@ -15,20 +15,28 @@ public final class TestVocabulary implements ConfigVocabulary {
     @Override
     public ProfileTerms profile(String name) {
         if (name.equals("etcd")) {
-            return new ProfileTerms(Set.of("member"), "member", Duration.ofSeconds(2), Map.of(), Map.of(), PageTerms.METRICS, Map.of());
+            return new ProfileTerms(
+                    Set.of("member"), "member", Duration.ofSeconds(2), Map.of(), Map.of(), PageTerms.METRICS, Map.of());
         }
-        return new ProfileTerms(Set.of("committee", "aggregator"), "committee", Duration.ofSeconds(1), Map.of(
+        return new ProfileTerms(
+                Set.of("committee", "aggregator"),
+                "committee",
+                Duration.ofSeconds(1),
+                Map.of(
                         "round-period", ParameterType.DURATION,
                         "round-deadline", ParameterType.DURATION,
                         "fold-deadline", ParameterType.DURATION,
                         "committee-size", ParameterType.NUMBER,
                         "min-participants", ParameterType.NUMBER,
                         "expected-clients", ParameterType.NUMBER,
-                        "group", ParameterType.TEXT), Map.of(
+                        "group", ParameterType.TEXT),
+                Map.of(
                         "round-period", Duration.ofSeconds(3),
                         "round-deadline", Duration.ofSeconds(15),
                         "fold-deadline", Duration.ofSeconds(2),
-                        "min-participants", 1L), PageTerms.METRICS, Map.of());
+                        "min-participants", 1L),
+                PageTerms.METRICS,
+                Map.of());
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.Agent;
 import io.quorumwatch.AgentOptions;
-import io.quorumwatch.Agents;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.metrics.VertxMetrics;
@@ -61,7 +60,7 @@ class EmbeddingExampleVertxTest {
     @Test
     void deploysInThreeLines() throws Exception {
         Vertx vertx = Vertx.vertx();
-        Agent agent = Agents.fromFile(configFile);
+        Agent agent = new Agent(new AgentOptions().setConfigFile(configFile));
         vertx.deployVerticle(agent).await();
 
         try {
@@ -78,7 +77,7 @@ class EmbeddingExampleVertxTest {
         vertx.eventBus().<HealthReport>localConsumer(Addresses.HEALTH, message -> {
             acceptWork.set(message.body().status().healthy());
         });
-        Agent agent = Agents.fromFile(configFile, registry);
+        Agent agent = new Agent(new AgentOptions().setConfigFile(configFile).setRegistry(registry));
         vertx.deployVerticle(agent).await();
 
         Eventually.passes(

@@ -5,8 +5,6 @@ import static io.quorumwatch.fleet.ModelWatcher.OUTAGE;
 import static io.quorumwatch.fleet.ModelWatcher.SLOW_DISK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.catalogue.Topology;
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -16,6 +14,8 @@ import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Terminology;
+import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -140,11 +140,22 @@ class SecondOpinionTest {
     void theProfileDecidesWhichConditionsOfACutOffAgentAreIgnored(boolean secondOpinion) {
         SecondOpinion rules = new SecondOpinion("a", null);
         ModelWatcher watcher = new ModelWatcher(first.journal().get(0), Instant.EPOCH);
-        CatalogueEntry disk = Records.catalogueEntry(Condition.FSYNC_SLOW, Availability.AFFECTED, "", "", null, null, List.of(), List.of(), null, secondOpinion);
+        CatalogueEntry disk = Records.catalogueEntry(
+                Condition.FSYNC_SLOW,
+                Availability.AFFECTED,
+                "",
+                "",
+                null,
+                null,
+                List.of(),
+                List.of(),
+                null,
+                secondOpinion);
         watcher.catalogue = new Catalogue(
                 List.of(Catalogue.DEFAULT.entry(OUTAGE), disk),
                 Map.of(),
-                new Catalogue.Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null));
+                new Catalogue.Traits(
+                        Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null));
         List<Reachability> refuting = List.of(new Reachability(1, Set.of(), "b/0", Set.of("a/1"), false));
         Set<String> reported = new HashSet<>();
         for (int second = 0; second < 90; second++) {

@@ -1,6 +1,5 @@
 package io.quorumwatch.guard;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -14,6 +13,7 @@ import io.quorumwatch.config.Pod;
 import io.quorumwatch.guard.ClusterModel.Behaviour;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.testing.Records;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -168,9 +168,27 @@ final class SimulatedEtcd {
             signals.set(Signal.COMMIT_INDEX, (double) committed);
             signals.set(Signal.APPLIED_INDEX, (double) committed);
         }
-        MemberStatus status = Records.memberStatus(Records.connection(now, null, null, null), follows, "kv", list, List.of(), false, alarms, null);
+        MemberStatus status = Records.memberStatus(
+                Records.connection(now, null, null, null), follows, "kv", list, List.of(), false, alarms, null);
         boolean restarted = server.restarted;
         server.restarted = false;
-        return new MemberReading("kv", server.name, "member", now, now, null, false, restarted, signals.build(), links, server.name, null, null, null, null, status, null);
+        return new MemberReading(
+                "kv",
+                server.name,
+                "member",
+                now,
+                now,
+                null,
+                false,
+                restarted,
+                signals.build(),
+                links,
+                server.name,
+                null,
+                null,
+                null,
+                null,
+                status,
+                null);
     }
 }

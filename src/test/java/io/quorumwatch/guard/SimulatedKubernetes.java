@@ -1,6 +1,5 @@
 package io.quorumwatch.guard;
 
-import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -10,6 +9,7 @@ import io.quorumwatch.client.PodObject;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.guard.ClusterModel.Behaviour;
 import io.quorumwatch.testing.Pods;
+import io.quorumwatch.testing.Records;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.HashMap;

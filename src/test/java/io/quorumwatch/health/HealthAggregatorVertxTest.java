@@ -134,14 +134,6 @@ class HealthAggregatorVertxTest {
     }
 
     @Test
-    void answersEveryRequestHoweverManyOthersListenOnTheAddress() throws Exception {
-        for (int request = 0; request < 5; request++) {
-            Message<HealthReport> answer = await(vertx.eventBus().request(Addresses.HEALTH, null));
-            assertThat(answer.body().components()).containsKey("agent/loop");
-        }
-    }
-
-    @Test
     void showsDoubtsAndPartsOfTheAgent() throws Exception {
         say(Saying.ok());
         assertThat(expect(report -> report.status() == HealthStatus.READY).causes())
@@ -295,7 +287,7 @@ class HealthAggregatorVertxTest {
     private HealthReport shown(Predicate<HealthReport> wanted) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Waiting.SECONDS);
         while (System.nanoTime() < deadline) {
-            Message<HealthReport> answer = await(vertx.eventBus().request(Addresses.HEALTH, null));
+            Message<HealthReport> answer = await(vertx.eventBus().request(Addresses.HEALTH_REQUEST, null));
             if (wanted.test(answer.body())) {
                 return answer.body();
             }

@@ -3,10 +3,7 @@ package io.quorumwatch.health;
 import static io.quorumwatch.health.HealthScene.START;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -16,6 +13,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartAdvice.Reason;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.util.HashMap;
 import java.util.List;
@@ -136,7 +134,20 @@ class ProbedRestartAdviceTest {
                 Reading.of(name).with(Signal.LEADS, name.equals("a") ? 1 : 0).signals();
         Map<String, Boolean> links = new HashMap<>(Map.of("a", true, "b", true, "c", true));
         links.remove(name);
-        ledger.hear(Records.reading("acme", name, "member", START, START, null, false, false, signals, links, "id-" + name, null, null)
+        ledger.hear(Records.reading(
+                        "acme",
+                        name,
+                        "member",
+                        START,
+                        START,
+                        null,
+                        false,
+                        false,
+                        signals,
+                        links,
+                        "id-" + name,
+                        null,
+                        null)
                 .with(
                         signals,
                         Records.memberStatus(connection, healthy, null, members, List.of(), false, List.of(), null)));

@@ -1,10 +1,10 @@
 package io.quorumwatch.health;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

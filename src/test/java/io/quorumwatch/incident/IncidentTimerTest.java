@@ -53,7 +53,23 @@ class IncidentTimerTest {
     }
 
     private static Incident down(Instant at) {
-        return new Incident("acme", "acme-1", IncidentState.OPENED, at, at, null, Severity.PAGE, List.of(), List.of(), null, new Impact(Impact.Service.NOT_SERVING, Map.of()), new Durations(20_000, 20_000), List.of(), null, null, List.of());
+        return new Incident(
+                "acme",
+                "acme-1",
+                IncidentState.OPENED,
+                at,
+                at,
+                null,
+                Severity.PAGE,
+                List.of(),
+                List.of(),
+                null,
+                new Impact(Impact.Service.NOT_SERVING, Map.of()),
+                new Durations(20_000, 20_000),
+                List.of(),
+                null,
+                null,
+                List.of());
     }
 
     @Test

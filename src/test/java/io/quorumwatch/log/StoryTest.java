@@ -6,7 +6,6 @@ import static io.quorumwatch.bus.VerdictState.PENDING;
 import static io.quorumwatch.bus.VerdictState.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
@@ -25,6 +24,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.TableChange;
 import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -288,7 +288,8 @@ class StoryTest {
             String member, @Nullable ScrapeFailure failure, Map<Signal, Double> values, Map<String, Boolean> links) {
         Signals.Builder signals = new Signals.Builder();
         values.forEach(signals::set);
-        return Records.reading("acme", member, "committee", now, now, failure, false, false, signals.build(), links, null, null, null);
+        return Records.reading(
+                "acme", member, "committee", now, now, failure, false, false, signals.build(), links, null, null, null);
     }
 
     private HealthReport report(HealthStatus status) {

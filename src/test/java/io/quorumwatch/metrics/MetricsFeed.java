@@ -1,6 +1,5 @@
 package io.quorumwatch.metrics;
 
-import io.quorumwatch.testing.Records;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.quorumwatch.bus.Concern;
@@ -23,6 +22,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
@@ -142,7 +142,20 @@ final class MetricsFeed {
     @CanIgnoreReturnValue
     MetricsFeed sees(
             String watched, String member, String role, Map<Signal, Double> values, Map<String, Boolean> links) {
-        read(Records.reading(watched, member, role, now.minusMillis(3), now, null, false, false, signals(values), links, null, null, null));
+        read(Records.reading(
+                watched,
+                member,
+                role,
+                now.minusMillis(3),
+                now,
+                null,
+                false,
+                false,
+                signals(values),
+                links,
+                null,
+                null,
+                null));
         return this;
     }
 

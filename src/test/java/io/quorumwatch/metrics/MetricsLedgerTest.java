@@ -6,7 +6,6 @@ import static io.quorumwatch.bus.VerdictState.PENDING;
 import static io.quorumwatch.bus.VerdictState.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ComponentHealth;
@@ -21,6 +20,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.MemberState;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,12 @@ class MetricsLedgerTest {
         MemberReading reading =
                 MemberReading.failed("acme", "a", "committee", feed.now(), feed.now(), ScrapeFailure.TIMEOUT, false);
         for (int second : new int[] {0, 0, 10, 10}) {
-            ClientCheck check = Records.clientCheck(ClientCheck.Kind.WRITE, ClientCheck.Outcome.PASSED, feed.now().plusSeconds(second), 0.5, null);
+            ClientCheck check = Records.clientCheck(
+                    ClientCheck.Kind.WRITE,
+                    ClientCheck.Outcome.PASSED,
+                    feed.now().plusSeconds(second),
+                    0.5,
+                    null);
             feed.read(reading.with(reading.signals(), reading.status().withChecks(List.of(check))));
         }
         assertThat(feed.samples("write_check_duration_seconds_count"))
@@ -103,8 +108,7 @@ class MetricsLedgerTest {
     @Test
     void keepsTheCertificateExpiryAcrossFailedScrapesUntilTheMemberIsRemoved() {
         feed.read(leaderWithOneIdentity(
-                "a",
-                MemberStatus.of(Records.connection(feed.now(), null, null, Instant.ofEpochSecond(1234)))));
+                "a", MemberStatus.of(Records.connection(feed.now(), null, null, Instant.ofEpochSecond(1234)))));
         feed.misses("a", ScrapeFailure.TIMEOUT);
         assertThat(feed.samples("member_certificate_expiry_timestamp_seconds"))
                 .singleElement()
@@ -116,7 +120,24 @@ class MetricsLedgerTest {
     }
 
     private MemberReading leaderWithOneIdentity(String member, MemberStatus status) {
-        return new MemberReading("acme", member, "committee", feed.now(), feed.now(), null, false, false, MetricsFeed.signals(LEADING), Map.of(), "id", null, null, null, null, status, null);
+        return new MemberReading(
+                "acme",
+                member,
+                "committee",
+                feed.now(),
+                feed.now(),
+                null,
+                false,
+                false,
+                MetricsFeed.signals(LEADING),
+                Map.of(),
+                "id",
+                null,
+                null,
+                null,
+                null,
+                status,
+                null);
     }
 
     @Test

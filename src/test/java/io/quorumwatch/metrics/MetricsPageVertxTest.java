@@ -3,7 +3,6 @@ package io.quorumwatch.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 import io.quorumwatch.bus.BusCodec;
@@ -19,6 +18,7 @@ import io.quorumwatch.state.LocalChannel;
 import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.testing.Aggregators;
 import io.quorumwatch.testing.OnLoop;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
@@ -318,7 +318,20 @@ class MetricsPageVertxTest {
     }
 
     private static MemberReading reading(Map<Signal, Double> signals) {
-        return Records.reading("acme", "a", "committee", MetricsFeed.START, MetricsFeed.START, null, false, false, MetricsFeed.signals(signals), Map.of(), null, null, null);
+        return Records.reading(
+                "acme",
+                "a",
+                "committee",
+                MetricsFeed.START,
+                MetricsFeed.START,
+                null,
+                false,
+                false,
+                MetricsFeed.signals(signals),
+                Map.of(),
+                null,
+                null,
+                null);
     }
 
     private record Answer(HttpClientResponse response, Buffer body) {}

@@ -3,15 +3,14 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.ReceiverMatch;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,8 @@ class AgentAlertsTest {
 
     private void useHeartbeat() {
         world.configure(world.settings()
-                .withHeartbeat(Records.heartbeatConfig("http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1))));
+                .withHeartbeat(Records.heartbeatConfig(
+                        "http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1))));
     }
 
     private int heartbeatsIn(int seconds) {
@@ -78,7 +78,14 @@ class AgentAlertsTest {
     @Test
     void anUnwritableJournalReachesReceiversWhateverTheyMatch() {
         ReceiverConfig all = world.slack.config();
-        world.configure(Records.receiverConfig(Kind.SLACK, all.url(), null, all.access(), null, "info", new ReceiverMatch(Set.of("kv"), Map.of(), Set.of())));
+        world.configure(Records.receiverConfig(
+                Kind.SLACK,
+                all.url(),
+                null,
+                all.access(),
+                null,
+                "info",
+                new ReceiverMatch(Set.of("kv"), Map.of(), Set.of())));
         world.agent().diskFull = true;
         world.advance(5);
         assertThat(world.slack.last().json().encode()).contains("journal-unwritable", "No space left", "agent=a0");

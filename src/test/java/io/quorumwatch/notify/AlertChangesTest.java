@@ -6,7 +6,6 @@ import static io.quorumwatch.notify.Trouble.WARNING;
 import static io.quorumwatch.notify.Trouble.planned;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -18,6 +17,7 @@ import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.ReceiverMatch;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
+import io.quorumwatch.testing.Records;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -247,7 +247,8 @@ class AlertChangesTest {
         world.diagnose(
                 "kv",
                 Trouble.cause("apply-stalled", "Check the disk."),
-                Records.condition("member-down", "m2", Severity.WARNING, Trouble.START.minusSeconds(60), true, null, true),
+                Records.condition(
+                        "member-down", "m2", Severity.WARNING, Trouble.START.minusSeconds(60), true, null, true),
                 new IncidentCondition("apply-stalled", "m2", Severity.PAGE, Trouble.START, true, null));
         world.advance(5);
 

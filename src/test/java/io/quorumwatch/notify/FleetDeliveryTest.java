@@ -5,7 +5,6 @@ import static io.quorumwatch.notify.Trouble.WARNING;
 import static io.quorumwatch.notify.Trouble.planned;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
@@ -14,6 +13,7 @@ import io.quorumwatch.config.ReceiverMatch;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -121,7 +121,14 @@ class FleetDeliveryTest {
 
     private ReceiverConfig service(String key, String... clusters) {
         ReceiverConfig plain = world.pagerDuty.config();
-        return Records.receiverConfig(plain.kind(), plain.url(), null, plain.access(), new Secret.Inline(key.repeat(32)), plain.minSeverity(), new ReceiverMatch(Set.of(clusters), Map.of(), Set.of()));
+        return Records.receiverConfig(
+                plain.kind(),
+                plain.url(),
+                null,
+                plain.access(),
+                new Secret.Inline(key.repeat(32)),
+                plain.minSeverity(),
+                new ReceiverMatch(Set.of(clusters), Map.of(), Set.of()));
     }
 
     private List<String> pagedServices() {

@@ -2,7 +2,6 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
@@ -15,6 +14,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Seeds;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -254,7 +254,20 @@ class NewsTest {
 
     private static RankedCause cause(
             String key, List<String> subjects, String headline, String step, String... explains) {
-        return Records.rankedCause(key, Likelihood.VERY_LIKELY, subjects, List.of(), List.of(), List.of(), step, List.of(explains), false, headline, false, false, List.of())
+        return Records.rankedCause(
+                        key,
+                        Likelihood.VERY_LIKELY,
+                        subjects,
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        step,
+                        List.of(explains),
+                        false,
+                        headline,
+                        false,
+                        false,
+                        List.of())
                 .asProven();
     }
 }

@@ -3,9 +3,9 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -58,7 +58,8 @@ class OldRejectionTest {
 
     private void start(int agents) {
         world = new Simulation(agents, "kv");
-        HeartbeatConfig heartbeat = Records.heartbeatConfig("http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
+        HeartbeatConfig heartbeat = Records.heartbeatConfig(
+                "http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
         List<ReceiverConfig> receivers =
                 List.of(world.slack.config(), world.webhook.config(), world.pagerDuty.config());
         world.configure(ReceiverConfig.settings(receivers, null).withHeartbeat(heartbeat));

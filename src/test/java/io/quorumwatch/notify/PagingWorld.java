@@ -1,10 +1,9 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.testing.Records;
-import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.notify.ModelLink.Latency;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -147,7 +146,8 @@ final class PagingWorld {
         note("the agents have a heartbeat");
         simulation.configure(simulation
                 .settings()
-                .withHeartbeat(Records.heartbeatConfig("http://switch.test/", null, simulation.webhook.config().access(), HEARTBEAT_INTERVAL)));
+                .withHeartbeat(Records.heartbeatConfig(
+                        "http://switch.test/", null, simulation.webhook.config().access(), HEARTBEAT_INTERVAL)));
     }
 
     void addDeadAlertmanager() {

@@ -3,7 +3,6 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
@@ -21,6 +20,7 @@ import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import io.quorumwatch.notify.SimulatedCluster.Outage;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -229,7 +229,14 @@ final class RandomHistory {
             char service = (char) ('0' + services.size());
             services.put(service, cluster.name);
             ReceiverConfig plain = world.pagerDuty.config();
-            configs.add(Records.receiverConfig(Kind.PAGERDUTY, plain.url(), null, plain.access(), new Secret.Inline(String.valueOf(service).repeat(32)), plain.minSeverity(), new ReceiverMatch(Set.of(cluster.name), Map.of(), Set.of())));
+            configs.add(Records.receiverConfig(
+                    Kind.PAGERDUTY,
+                    plain.url(),
+                    null,
+                    plain.access(),
+                    new Secret.Inline(String.valueOf(service).repeat(32)),
+                    plain.minSeverity(),
+                    new ReceiverMatch(Set.of(cluster.name), Map.of(), Set.of())));
         }
         Collections.shuffle(configs, random);
         world.configure(ReceiverConfig.settings(configs, null));

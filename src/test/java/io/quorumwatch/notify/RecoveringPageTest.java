@@ -2,7 +2,6 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Likelihood;
@@ -12,6 +11,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.cli.replay.EtcdModel;
 import io.quorumwatch.cli.replay.ModelEvaluation;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import io.quorumwatch.testing.Records;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -29,7 +29,20 @@ class RecoveringPageTest {
     private IncidentDraft incident;
 
     private static RankedCause stopped(String member, boolean destructive) {
-        return Records.rankedCause("member-stopped", Likelihood.VERY_LIKELY, List.of(member), List.of("its port refuses connections"), List.of(), List.of(), destructive ? "rebuild the cluster from m0" : "start " + member, List.of(Outage.CONDITION), false, member + " has stopped", destructive, false, List.of())
+        return Records.rankedCause(
+                        "member-stopped",
+                        Likelihood.VERY_LIKELY,
+                        List.of(member),
+                        List.of("its port refuses connections"),
+                        List.of(),
+                        List.of(),
+                        destructive ? "rebuild the cluster from m0" : "start " + member,
+                        List.of(Outage.CONDITION),
+                        false,
+                        member + " has stopped",
+                        destructive,
+                        false,
+                        List.of())
                 .asProven();
     }
 

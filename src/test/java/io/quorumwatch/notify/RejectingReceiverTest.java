@@ -3,7 +3,6 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.HeartbeatConfig;
@@ -12,6 +11,7 @@ import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -214,7 +214,8 @@ class RejectingReceiverTest {
     }
 
     private void use(ReceiverConfig... receivers) {
-        HeartbeatConfig heartbeat = Records.heartbeatConfig("http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
+        HeartbeatConfig heartbeat = Records.heartbeatConfig(
+                "http://switch.test/", null, world.webhook.config().access(), Duration.ofMinutes(1));
         world.configure(ReceiverConfig.settings(List.of(receivers), null).withHeartbeat(heartbeat));
     }
 

@@ -2,7 +2,6 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
@@ -12,6 +11,7 @@ import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -110,7 +110,23 @@ class RoutineWorkTest {
         Incident away = world.open.get("kv");
         List<IncidentCondition> back =
                 List.of(away.conditions().get(0).calmed(), away.conditions().get(1));
-        world.publish(new Incident("kv", away.id(), IncidentState.CHANGED, world.time.wall(), away.openedAt(), null, Severity.WARNING, back, List.of(Trouble.cause("unknown", "Search the log.")), null, new Impact(Service.SERVING, Map.of()), null, List.of(IncidentFact.of(IncidentFact.Kind.NO_MARGIN, List.of())), null, null, List.of()));
+        world.publish(new Incident(
+                "kv",
+                away.id(),
+                IncidentState.CHANGED,
+                world.time.wall(),
+                away.openedAt(),
+                null,
+                Severity.WARNING,
+                back,
+                List.of(Trouble.cause("unknown", "Search the log.")),
+                null,
+                new Impact(Service.SERVING, Map.of()),
+                null,
+                List.of(IncidentFact.of(IncidentFact.Kind.NO_MARGIN, List.of())),
+                null,
+                null,
+                List.of()));
         world.advance(175);
         assertThat(world.slack.news()).isEmpty();
 
@@ -219,9 +235,25 @@ class RoutineWorkTest {
                 List.of("partition"),
                 false);
 
-        world.publish(new Incident("kv", away.id(), IncidentState.CHANGED, now, away.openedAt(), null, Severity.WARNING, List.of(
+        world.publish(new Incident(
+                "kv",
+                away.id(),
+                IncidentState.CHANGED,
+                now,
+                away.openedAt(),
+                null,
+                Severity.WARNING,
+                List.of(
                         away.conditions().get(0).calmed(),
-                        new IncidentCondition("partition", null, Severity.WARNING, now, true, null)), List.of(proven ? partition.asProven() : partition), null, new Impact(Service.SERVING, Map.of()), null, facts, null, null, List.of()));
+                        new IncidentCondition("partition", null, Severity.WARNING, now, true, null)),
+                List.of(proven ? partition.asProven() : partition),
+                null,
+                new Impact(Service.SERVING, Map.of()),
+                null,
+                facts,
+                null,
+                null,
+                List.of()));
         world.advance(60);
 
         assertThat(world.slack.news()).hasSize(proven ? 1 : 0);
@@ -316,6 +348,22 @@ class RoutineWorkTest {
                         List.of("member-down", "quorum-margin"),
                         false)
                 .asProven();
-        world.publish(new Incident("kv", before == null ? Incident.idOf("kv", now) : before.id(), before == null ? IncidentState.OPENED : IncidentState.CHANGED, now, before == null ? now : before.openedAt(), null, Severity.WARNING, conditions, List.of(proven), null, new Impact(service, Map.of(member, "down")), null, facts, null, null, List.of()));
+        world.publish(new Incident(
+                "kv",
+                before == null ? Incident.idOf("kv", now) : before.id(),
+                before == null ? IncidentState.OPENED : IncidentState.CHANGED,
+                now,
+                before == null ? now : before.openedAt(),
+                null,
+                Severity.WARNING,
+                conditions,
+                List.of(proven),
+                null,
+                new Impact(service, Map.of(member, "down")),
+                null,
+                facts,
+                null,
+                null,
+                List.of()));
     }
 }

@@ -3,7 +3,6 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.WARNING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AlertLabels;
@@ -12,6 +11,7 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.ReceiverMatch;
 import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.testing.Records;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -119,7 +119,8 @@ class SharedLabelsTest {
 
     private ReceiverConfig matchingSite(Kind kind, String site) {
         ReceiverMatch match = new ReceiverMatch(Set.of(), Map.of("site", Set.of(site)), Set.of());
-        return Records.receiverConfig(kind, world.receiver(kind).config().url(), null, Access.PLAIN, null, "page", match);
+        return Records.receiverConfig(
+                kind, world.receiver(kind).config().url(), null, Access.PLAIN, null, "page", match);
     }
 
     @Test

@@ -153,7 +153,23 @@ final class LossyCluster {
         };
         members.put(
                 member,
-                name -> new MemberReading("kv", name, state.member(name).config().role(), now, now, null, false, false, signals.build(), links.getOrDefault(name, Map.of()), identity(name), null, null, null, null, new MemberStatus(
+                name -> new MemberReading(
+                        "kv",
+                        name,
+                        state.member(name).config().role(),
+                        now,
+                        now,
+                        null,
+                        false,
+                        false,
+                        signals.build(),
+                        links.getOrDefault(name, Map.of()),
+                        identity(name),
+                        null,
+                        null,
+                        null,
+                        null,
+                        new MemberStatus(
                                 null,
                                 null,
                                 null,
@@ -166,7 +182,8 @@ final class LossyCluster {
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                attributes), null));
+                                attributes),
+                        null));
         return this;
     }
 

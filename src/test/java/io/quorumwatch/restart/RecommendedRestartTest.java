@@ -3,7 +3,6 @@ package io.quorumwatch.restart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Likelihood;
@@ -20,6 +19,7 @@ import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -124,7 +124,20 @@ class RecommendedRestartTest {
     }
 
     static RankedCause cause(Likelihood likelihood, String restarts) {
-        return Records.rankedCause("leak", likelihood, List.of(restarts), List.of(), List.of(), List.of(), "Restart it.", List.of("corruption-alarm", "leak"), false, null, true, false, List.of(restarts));
+        return Records.rankedCause(
+                "leak",
+                likelihood,
+                List.of(restarts),
+                List.of(),
+                List.of(),
+                List.of(),
+                "Restart it.",
+                List.of("corruption-alarm", "leak"),
+                false,
+                null,
+                true,
+                false,
+                List.of(restarts));
     }
 
     private void declare(String declaration) throws InvalidConfigException {

@@ -2,13 +2,13 @@ package io.quorumwatch.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +61,11 @@ class MemberLimitTest {
 
     /** Each string is a cluster and each letter a member. */
     private List<String> admit(int limit, String... clusters) {
-        AgentConfig wanted = Records.agentConfig(new AgentSettings("test", null, limit), HttpSettings.DISABLED, new NotifySettings(List.of(), List.of()), IntStream.range(0, clusters.length)
+        AgentConfig wanted = Records.agentConfig(
+                new AgentSettings("test", null, limit),
+                HttpSettings.DISABLED,
+                new NotifySettings(List.of(), List.of()),
+                IntStream.range(0, clusters.length)
                         .mapToObj(i -> TestClusters.of("c" + i, "etcd", Map.of(), clusters[i].split("")))
                         .toList());
         MemberLimit.Admission admission = MemberLimit.admit(wanted, monitored);

@@ -2,7 +2,6 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.ClientCheck.Kind;
@@ -17,6 +16,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.state.CheckFailure.Meaning;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
@@ -207,10 +207,21 @@ class CheckHistoryTest {
             case TIMES_OUT -> Records.clientCheck(Kind.WRITE, Outcome.TIMED_OUT, now, 5, "no response");
             case SERVER_TIMES_OUT -> Records.clientCheck(Kind.WRITE, Outcome.FAILED, now, 4, "statement timeout");
             case CLOSED ->
-                new ClientCheck(Kind.WRITE, Outcome.DENIED, now, 0.1, "closed", Fault.UNREACHABLE, RequestFailure.HANDSHAKE_CLOSED, null, Map.of(), null);
+                new ClientCheck(
+                        Kind.WRITE,
+                        Outcome.DENIED,
+                        now,
+                        0.1,
+                        "closed",
+                        Fault.UNREACHABLE,
+                        RequestFailure.HANDSHAKE_CLOSED,
+                        null,
+                        Map.of(),
+                        null);
             case UNRECOGNIZED -> Records.clientCheck(Kind.WRITE, Outcome.FAILED, now, 0.1, "error");
             default ->
-                Records.clientCheck(Kind.WRITE, Fault.valueOf(result).outcome(), now, 0.1, "error", Fault.valueOf(result));
+                Records.clientCheck(
+                        Kind.WRITE, Fault.valueOf(result).outcome(), now, 0.1, "error", Fault.valueOf(result));
         };
     }
 }

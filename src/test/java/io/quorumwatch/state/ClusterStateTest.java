@@ -2,12 +2,11 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.health.Committee;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +52,20 @@ class ClusterStateTest {
         Instant at = START.plusSeconds(second);
         Signals.Builder signals = new Signals.Builder();
         signals.set(Signal.LEADS, leads ? 1 : 0);
-        return Records.reading("acme", "server-" + member, "committee", at, at, null, false, false, Signals.NONE, Map.of(), id, null, null)
+        return Records.reading(
+                        "acme",
+                        "server-" + member,
+                        "committee",
+                        at,
+                        at,
+                        null,
+                        false,
+                        false,
+                        Signals.NONE,
+                        Map.of(),
+                        id,
+                        null,
+                        null)
                 .with(signals.build(), Records.memberStatus(null, null, null, null, List.of(id), false, null, null));
     }
 }

@@ -2,10 +2,10 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.Pod;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

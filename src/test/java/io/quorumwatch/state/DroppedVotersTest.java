@@ -2,15 +2,13 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
-import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.health.Reading;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;
@@ -79,7 +77,8 @@ class DroppedVotersTest {
     private void lists(boolean leads, Peer... list) {
         now = now.plusSeconds(1);
         Signals signals = Reading.of("a").with(Signal.LEADS, leads ? 1 : 0).signals();
-        state = state.with(Records.reading("acme", "a", "member", now, now, null, false, false, signals, Map.of(), "id-a", null, null)
+        state = state.with(Records.reading(
+                        "acme", "a", "member", now, now, null, false, false, signals, Map.of(), "id-a", null, null)
                 .with(signals, Records.memberStatus(null, null, null, List.of(list), List.of(), false, null, null)));
     }
 

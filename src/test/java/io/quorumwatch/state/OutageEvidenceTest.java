@@ -3,7 +3,6 @@ package io.quorumwatch.state;
 import static io.quorumwatch.bus.RequestFailure.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
@@ -17,6 +16,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.watcher.member.MemberWatcher;

@@ -2,8 +2,6 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
-import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
 import io.quorumwatch.bus.MemberReading;
@@ -17,6 +15,7 @@ import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.state.Serving.Reason;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;

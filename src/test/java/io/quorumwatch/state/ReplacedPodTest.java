@@ -2,7 +2,6 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signals;
@@ -10,6 +9,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.health.Reading;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +39,8 @@ class ReplacedPodTest {
 
     private static MemberReading scrape(int minute, boolean restarted) {
         Instant at = BEGIN.plusSeconds(60L * minute);
-        return Records.reading("kv", "etcd-0", "member", at, at, null, false, restarted, Signals.NONE, Map.of(), null, null, null);
+        return Records.reading(
+                "kv", "etcd-0", "member", at, at, null, false, restarted, Signals.NONE, Map.of(), null, null, null);
     }
 
     @Test

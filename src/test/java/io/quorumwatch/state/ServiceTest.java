@@ -2,7 +2,6 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.Outcome;
@@ -17,6 +16,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.state.Service.Reason;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Seeds;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
@@ -235,6 +235,12 @@ class ServiceTest {
     }
 
     private List<ClientCheck> check(Kind kind, Outcome outcome) {
-        return List.of(Records.clientCheck(kind, outcome, now, 0, outcome == Outcome.PASSED ? null : "error", outcome == Outcome.FAILED ? ClientCheck.Fault.NO_SPACE : null));
+        return List.of(Records.clientCheck(
+                kind,
+                outcome,
+                now,
+                0,
+                outcome == Outcome.PASSED ? null : "error",
+                outcome == Outcome.FAILED ? ClientCheck.Fault.NO_SPACE : null));
     }
 }

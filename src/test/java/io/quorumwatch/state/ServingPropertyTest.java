@@ -2,9 +2,7 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
@@ -14,6 +12,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.state.Serving.Reason;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -155,7 +154,8 @@ class ServingPropertyTest {
         boolean first = restarted && member == victim;
         restarted &= !first;
         Connection probe = Records.connection(START.plusSeconds(probedAt[member]), null, null, null);
-        return Records.reading("kv", name, "member", now(), now(), null, false, first, Signals.NONE, links, name, null, null)
+        return Records.reading(
+                        "kv", name, "member", now(), now(), null, false, first, Signals.NONE, links, name, null, null)
                 .with(
                         signals.build(),
                         Records.memberStatus(probe, healthy[member], null, null, List.of(), false, null, null));

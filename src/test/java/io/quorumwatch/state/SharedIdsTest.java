@@ -2,8 +2,6 @@ package io.quorumwatch.state;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -11,6 +9,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.health.Reading;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -111,8 +110,10 @@ class SharedIdsTest {
         now = now.plusMillis(500);
         Signals signals =
                 Reading.of(member).with(Signal.LEADS, leads).with(signal, value).signals();
-        MemberStatus status = Records.memberStatus(null, null, null, List.of(new Peer(id, "default", false)), List.of(), false, null, null);
-        state = state.with(Records.reading("acme", member, "committee", now, now, null, false, false, signals, Map.of(), id, null, null)
+        MemberStatus status = Records.memberStatus(
+                null, null, null, List.of(new Peer(id, "default", false)), List.of(), false, null, null);
+        state = state.with(Records.reading(
+                        "acme", member, "committee", now, now, null, false, false, signals, Map.of(), id, null, null)
                 .with(signals, status));
     }
 }

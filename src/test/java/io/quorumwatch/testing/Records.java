@@ -1,38 +1,38 @@
 package io.quorumwatch.testing;
 
-import io.quorumwatch.config.ReceiverConfig;
-import io.quorumwatch.catalogue.CatalogueEntry;
-import io.quorumwatch.bus.Signals;
-import java.time.Duration;
-import java.util.List;
-import io.quorumwatch.catalogue.ThresholdRule;
-import io.quorumwatch.bus.EventKind;
-import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.bus.ClientCheck;
-import io.quorumwatch.catalogue.WorsenedByRestart;
-import java.time.Instant;
-import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.HeldBackBy;
-import io.quorumwatch.bus.Likelihood;
-import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.config.ReceiverMatch;
-import java.util.Map;
-import io.quorumwatch.catalogue.ConditionSpec;
-import io.quorumwatch.profile.definition.LineRule;
-import io.quorumwatch.config.Pod;
-import io.quorumwatch.config.ClientOptions;
-import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.bus.Severity;
-import org.jspecify.annotations.Nullable;
-import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Availability;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.ThresholdRule;
+import io.quorumwatch.catalogue.WorsenedByRestart;
+import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClientOptions;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.HeartbeatConfig;
+import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.config.ReceiverMatch;
+import io.quorumwatch.config.Secret;
+import io.quorumwatch.profile.definition.LineRule;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Creates records with defaults for the components that most tests do not care about. */
 public final class Records {
@@ -40,18 +40,29 @@ public final class Records {
     private Records() {}
 
     public static MemberConfig.Access access(
-                @Nullable Path bearerTokenFile,
-                @Nullable String basicUser,
-                @Nullable Path basicPasswordFile,
-                @Nullable Path caFile,
-                @Nullable String serverName,
-                boolean insecureSkipVerify,
-                @Nullable MemberConfig.Identity identity) {
-        return new MemberConfig.Access(bearerTokenFile, basicUser, basicPasswordFile, caFile, serverName, insecureSkipVerify, identity, ClientOptions.NONE);
+            @Nullable Path bearerTokenFile,
+            @Nullable String basicUser,
+            @Nullable Path basicPasswordFile,
+            @Nullable Path caFile,
+            @Nullable String serverName,
+            boolean insecureSkipVerify,
+            MemberConfig.Access.@Nullable Identity identity) {
+        return new MemberConfig.Access(
+                bearerTokenFile,
+                basicUser,
+                basicPasswordFile,
+                caFile,
+                serverName,
+                insecureSkipVerify,
+                identity,
+                ClientOptions.NONE);
     }
 
     public static AgentConfig agentConfig(
-            AgentConfig.AgentSettings agent, AgentConfig.HttpSettings http, AgentConfig.NotifySettings notification, List<ClusterConfig> clusters) {
+            AgentConfig.AgentSettings agent,
+            AgentConfig.HttpSettings http,
+            AgentConfig.NotifySettings notification,
+            List<ClusterConfig> clusters) {
         return new AgentConfig(agent, http, notification, clusters, List.of(), null, null);
     }
 
@@ -66,15 +77,32 @@ public final class Records {
             List<String> needs,
             @Nullable ThresholdRule rule,
             boolean secondOpinion) {
-        return new CatalogueEntry(spec, availability, summary, description, remedy, blindSpot, explains, needs, rule, secondOpinion, spec instanceof Condition builtIn ? WorsenedByRestart.of(builtIn) : WorsenedByRestart.ANY);
+        return new CatalogueEntry(
+                spec,
+                availability,
+                summary,
+                description,
+                remedy,
+                blindSpot,
+                explains,
+                needs,
+                rule,
+                secondOpinion,
+                WorsenedByRestart.ANY);
     }
 
-    public static ClientCheck clientCheck(ClientCheck.Kind kind, ClientCheck.Outcome outcome, Instant at, double seconds, @Nullable String error) {
+    public static ClientCheck clientCheck(
+            ClientCheck.Kind kind, ClientCheck.Outcome outcome, Instant at, double seconds, @Nullable String error) {
         return new ClientCheck(kind, outcome, at, seconds, error, null, null, null, Map.of(), null);
     }
 
     public static ClientCheck clientCheck(
-            ClientCheck.Kind kind, ClientCheck.Outcome outcome, Instant at, double seconds, @Nullable String error, @Nullable ClientCheck.Fault fault) {
+            ClientCheck.Kind kind,
+            ClientCheck.Outcome outcome,
+            Instant at,
+            double seconds,
+            @Nullable String error,
+            ClientCheck.@Nullable Fault fault) {
         return new ClientCheck(kind, outcome, at, seconds, error, fault, null, null, Map.of(), null);
     }
 
@@ -90,14 +118,12 @@ public final class Records {
     }
 
     public static MemberStatus.Connection connection(
-                Instant at,
-                @Nullable ScrapeFailure failure,
-                @Nullable String error,
-                @Nullable Instant certificateExpiry) {
+            Instant at, @Nullable ScrapeFailure failure, @Nullable String error, @Nullable Instant certificateExpiry) {
         return new MemberStatus.Connection(at, failure, error, certificateExpiry, null, null);
     }
 
-    public static HeartbeatConfig heartbeatConfig(String url, @Nullable Path urlFile, MemberConfig.Access access, Duration interval) {
+    public static HeartbeatConfig heartbeatConfig(
+            String url, @Nullable Path urlFile, MemberConfig.Access access, Duration interval) {
         return new HeartbeatConfig(url, urlFile, access, interval, "POST");
     }
 
@@ -105,7 +131,8 @@ public final class Records {
         return new AgentConfig.HttpSettings(host, port, webConfigFile, true, null, null, null, List.of());
     }
 
-    public static LineRule lineRule(EventKind kind, LineRule.By by, String words, @Nullable String target, List<String> notTargets) {
+    public static LineRule lineRule(
+            EventKind kind, LineRule.By by, String words, @Nullable String target, List<String> notTargets) {
         return new LineRule(kind, by, words, target, notTargets, kind.word(), List.of());
     }
 
@@ -114,7 +141,7 @@ public final class Records {
     }
 
     public static MemberStatus memberStatus(
-            @Nullable MemberStatus.Connection connection,
+            MemberStatus.@Nullable Connection connection,
             @Nullable Boolean healthy,
             @Nullable String clusterId,
             @Nullable List<MemberStatus.Peer> members,
@@ -122,7 +149,20 @@ public final class Records {
             boolean roleUncertain,
             @Nullable List<MemberStatus.Alarm> alarms,
             @Nullable String probesUnavailable) {
-        return new MemberStatus(connection, healthy, clusterId, members, knownIds, roleUncertain, alarms, probesUnavailable, null, List.of(), List.of(), List.of(), Map.of());
+        return new MemberStatus(
+                connection,
+                healthy,
+                clusterId,
+                members,
+                knownIds,
+                roleUncertain,
+                alarms,
+                probesUnavailable,
+                null,
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of());
     }
 
     public static Pod pod(
@@ -149,7 +189,22 @@ public final class Records {
             boolean disruptive,
             boolean alternative,
             List<String> restarts) {
-        return new RankedCause(cause, likelihood, subjects, supporting, against, unknown, next, explains, recovered, headline, disruptive, alternative, restarts, false, null);
+        return new RankedCause(
+                cause,
+                likelihood,
+                subjects,
+                supporting,
+                against,
+                unknown,
+                next,
+                explains,
+                recovered,
+                headline,
+                disruptive,
+                alternative,
+                restarts,
+                false,
+                null);
     }
 
     public static MemberReading reading(
@@ -166,7 +221,24 @@ public final class Records {
             @Nullable String identity,
             @Nullable String group,
             @Nullable String network) {
-        return new MemberReading(watched, member, role, askedAt, answeredAt, failure, extra, restarted, signals, links, identity, group, network, null, null, MemberStatus.NONE, null);
+        return new MemberReading(
+                watched,
+                member,
+                role,
+                askedAt,
+                answeredAt,
+                failure,
+                extra,
+                restarted,
+                signals,
+                links,
+                identity,
+                group,
+                network,
+                null,
+                null,
+                MemberStatus.NONE,
+                null);
     }
 
     public static ReceiverConfig receiverConfig(

@@ -3,7 +3,6 @@ package io.quorumwatch.web;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.HealthStatus;
@@ -23,6 +22,7 @@ import io.quorumwatch.state.MemberReadiness;
 import io.quorumwatch.state.ServiceTimeline;
 import io.quorumwatch.state.Serving;
 import io.quorumwatch.testing.OnLoop;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.Future;

@@ -13,6 +13,7 @@ import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.runtime.AgentRuntime;
 import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.chain.FakeChain;
 import io.quorumwatch.testing.chain.FakeNode;
@@ -74,13 +75,14 @@ class SmallestDeploymentsVertxTest {
                 "agent", JsonObject.of("journal-directory", "none"),
                 "http", JsonObject.of("listen", "127.0.0.1:0"),
                 "clusters", CLUSTERS);
-        Agent agent = new Agent(
-                Agents.loadConfig(Files.writeString(directory.resolve("agent.yaml"), config.encode())),
-                VertxMetrics.newRegistry(),
-                Profiles.load(),
-                time,
-                WebConfig.OPEN,
-                List.of());
+        Agent agent = new Agent(new AgentRuntime(
+                        Agents.loadConfig(Files.writeString(directory.resolve("agent.yaml"), config.encode())),
+                        VertxMetrics.newRegistry(),
+                        Profiles.load(),
+                        time,
+                        WebConfig.OPEN,
+                        List.of())
+                .interceptBus());
         time.await(vertx.deployVerticle(agent));
         http = new HttpProbe(URI.create("http://" + agent.listen()));
     }

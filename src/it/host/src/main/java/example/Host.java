@@ -2,7 +2,8 @@ package example;
 
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.quorumwatch.Agents;
+import io.quorumwatch.Agent;
+import io.quorumwatch.AgentOptions;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.vertx.core.Vertx;
@@ -28,10 +29,12 @@ public final class Host {
         var registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
         Vertx vertx = Vertx.vertx();
         try {
-            vertx.deployVerticle(Agents.fromFile(Path.of("quorumwatch.yaml"), registry))
+            vertx.deployVerticle(new Agent(new AgentOptions()
+                            .setConfigFile(Path.of("quorumwatch.yaml"))
+                            .setRegistry(registry)))
                     .await();
             HealthReport health = vertx.eventBus()
-                    .<HealthReport>request(Addresses.HEALTH, "")
+                    .<HealthReport>request(Addresses.HEALTH_REQUEST, "")
                     .await()
                     .body();
 

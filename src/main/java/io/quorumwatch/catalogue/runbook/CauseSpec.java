@@ -48,6 +48,18 @@ public record CauseSpec(
 
     /** A cause with default settings that explains nothing yet. */
     static CauseSpec named(String key, String summary) {
-        return new CauseSpec(key, summary, Set.of(), Set.of(), Likelihood.VERY_LIKELY, false, false, null, null, List.of(), null, null);
+        return new CauseSpec(
+                key,
+                summary,
+                Set.of(),
+                Set.of(),
+                Likelihood.VERY_LIKELY,
+                false,
+                false,
+                null,
+                null,
+                List.of(),
+                null,
+                null);
     }
 }

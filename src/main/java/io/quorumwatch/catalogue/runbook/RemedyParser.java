@@ -22,7 +22,8 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
     }
 
     Remedy plain(String template) {
-        return new Remedy(List.of(), List.of(), template, false, fileDefault.forStep(template), "", "", List.of(), List.of());
+        return new Remedy(
+                List.of(), List.of(), template, false, fileDefault.forStep(template), "", "", List.of(), List.of());
     }
 
     private Remedy alternative(ProfileNode node) {
@@ -83,7 +84,16 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
                 return new Remedy(requires, unless, check, false, Restarts.NONE, check, "", List.of(), List.of());
             }
             String step = (check + " " + text(node.get("step"))).strip();
-            return new Remedy(requires, unless, step, false, Restarts.declaredBy(node, fileDefault.forStep(step)), check, "", List.of(), List.of());
+            return new Remedy(
+                    requires,
+                    unless,
+                    step,
+                    false,
+                    Restarts.declaredBy(node, fileDefault.forStep(step)),
+                    check,
+                    "",
+                    List.of(),
+                    List.of());
         }
         node.allowOnly("if", "unless", "brief", "intro", "backup", "destructive", "action", "then", Restarts.KEY);
         if (requires.stream().allMatch(precondition -> precondition.startsWith("role="))) {
@@ -97,7 +107,16 @@ record RemedyParser(Catalogue catalogue, Restarts fileDefault) {
         String steps = node.has("intro")
                 ? numbered(node)
                 : text(node.get("backup")) + STOP_ON_ERROR + text(node.get("destructive"));
-        return new Remedy(requires, unless, steps, true, Restarts.declaredBy(node, fileDefault.forStep(steps)), "", "", List.of(), List.of());
+        return new Remedy(
+                requires,
+                unless,
+                steps,
+                true,
+                Restarts.declaredBy(node, fileDefault.forStep(steps)),
+                "",
+                "",
+                List.of(),
+                List.of());
     }
 
     private String check(ProfileNode node) {

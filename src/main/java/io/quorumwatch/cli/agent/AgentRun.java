@@ -101,7 +101,9 @@ public final class AgentRun {
     /** Starts the agent and waits until it serves. */
     public Agent start(AgentConfig config, Profiles profiles, List<RouteSet> routes)
             throws InvalidConfigException, InterruptedException {
-        Agent starting = new Agent(config, registry, profiles, new SystemClock(), Agents.loadWebConfig(config), routes);
+        Agent starting = new Agent(
+                new AgentRuntime(config, registry, profiles, new SystemClock(), Agents.loadWebConfig(config), routes)
+                        .interceptBus());
         deploy(starting, starting::shutDown, config);
         return starting;
     }

@@ -132,7 +132,17 @@ final class ProbeJson {
                 .properties()
                 .forEach(entry -> signals.put(entry.getKey(), entry.getValue().asDouble(Double.NaN)));
         Instant expiry = time(json.path("certificate_expiry"));
-        ClientCheck recorded = new ClientCheck(kind, outcome, Instant.ofEpochMilli(json.path("at").asLong()), json.path("seconds").asDouble(), json.path("error").textValue(), CauseJson.named(ClientCheck.Fault.values(), json.path("fault")), null, null, Map.of(), null)
+        ClientCheck recorded = new ClientCheck(
+                        kind,
+                        outcome,
+                        Instant.ofEpochMilli(json.path("at").asLong()),
+                        json.path("seconds").asDouble(),
+                        json.path("error").textValue(),
+                        CauseJson.named(ClientCheck.Fault.values(), json.path("fault")),
+                        null,
+                        null,
+                        Map.of(),
+                        null)
                 .withSignals(signals)
                 .withServerCertificate(
                         expiry == null

@@ -83,7 +83,14 @@ public final class Recorder extends VerticleBase {
         return vertx.deployVerticle(scraper)
                 .compose(scraping -> vertx.deployVerticle(followers))
                 .compose(following -> vertx.deployVerticle(discovery))
-                .compose(deployed -> discovery.watch(new AgentConfig(new AgentConfig.AgentSettings("record", null, AgentConfig.AgentSettings.DEFAULT_MAX_MEMBERS), new AgentConfig.HttpSettings("", 0, null, true, null, null, null, List.of()), new AgentConfig.NotifySettings(List.of(), List.of()), clusters, List.of(), null, null)))
+                .compose(deployed -> discovery.watch(new AgentConfig(
+                        new AgentConfig.AgentSettings("record", null, AgentConfig.AgentSettings.DEFAULT_MAX_MEMBERS),
+                        new AgentConfig.HttpSettings("", 0, null, true, null, null, null, List.of()),
+                        new AgentConfig.NotifySettings(List.of(), List.of()),
+                        clusters,
+                        List.of(),
+                        null,
+                        null)))
                 .compose(this::apply);
     }
 

@@ -6,8 +6,6 @@ import io.quorumwatch.bus.Word;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import software.amazon.smithy.jmespath.JmespathException;
 
 /**
  * Turns one field of a JSON document into a number.
@@ -42,15 +40,6 @@ public record JsonField(
     /** The empty pointer for a query. */
     public JsonPointer pointer() {
         return selector instanceof JsonSelector.Pointer field ? field.pointer() : JsonPointer.empty();
-    }
-
-    /** {@code NaN} if there is no value. A query cannot refer to other requests here. */
-    public double read(JsonNode document) {
-        try {
-            return read(document, new QueryRuntime(Map.of()));
-        } catch (JmespathException unknown) {
-            return Double.NaN;
-        }
     }
 
     double read(JsonNode document, QueryRuntime runtime) {

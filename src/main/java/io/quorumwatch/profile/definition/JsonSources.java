@@ -36,7 +36,8 @@ public record JsonSources(
         SetupChecks setup,
         Map<String, IdentityRule> attributes) {
 
-    public static final JsonSources NONE = new JsonSources(RequestPlan.NONE, Map.of(), List.of(), SetupChecks.NONE, Map.of());
+    public static final JsonSources NONE =
+            new JsonSources(RequestPlan.NONE, Map.of(), List.of(), SetupChecks.NONE, Map.of());
 
     public JsonSources {
         sources = Collections.unmodifiableMap(new LinkedHashMap<>(sources));

@@ -33,8 +33,7 @@ public record LinkRule(
      * @param sent the matching counter at the sending end; null if there is none
      */
     public record Heard(
-            String family, String peer, @Nullable Sent sent) {
-    }
+            String family, String peer, @Nullable Sent sent) {}
 
     /**
      * A counter of what was sent to each peer.

@@ -245,9 +245,26 @@ public final class ClusterReader implements LookReader {
             links = derived.links() == null ? links : memory.links(derived.links());
             listed = derived.members();
         }
-        MemberReading reading = new MemberReading(look.watched(), member, role, look.askedAt(), look.answeredAt(), null, look.extra(), restarted, signals.build(), links, names.identityOf(member), derivation.group(), derivation.network(), null, derivation.complaint() == null || look.member().metrics() == null
+        MemberReading reading = new MemberReading(
+                look.watched(),
+                member,
+                role,
+                look.askedAt(),
+                look.answeredAt(),
+                null,
+                look.extra(),
+                restarted,
+                signals.build(),
+                links,
+                names.identityOf(member),
+                derivation.group(),
+                derivation.network(),
+                null,
+                derivation.complaint() == null || look.member().metrics() == null
                         ? derivation.complaint()
-                        : Urls.scrub(derivation.complaint(), look.member().metrics()), status(look, listed, attributes(look, page)), null);
+                        : Urls.scrub(derivation.complaint(), look.member().metrics()),
+                status(look, listed, attributes(look, page)),
+                null);
         return deriver.enrich(reading, look, page);
     }
 

@@ -203,7 +203,17 @@ public final class Checker {
                 .compose(result -> explain(result, target))
                 .map(result -> result.outcome() == null
                         ? null
-                        : new ClientCheck(spec.kind(), result.outcome(), run.startedAt(), run.seconds(), error(result), result.fault(), result.cause(), null, Map.of(), null)
+                        : new ClientCheck(
+                                        spec.kind(),
+                                        result.outcome(),
+                                        run.startedAt(),
+                                        run.seconds(),
+                                        error(result),
+                                        result.fault(),
+                                        result.cause(),
+                                        null,
+                                        Map.of(),
+                                        null)
                                 .withSignals(result.signals())
                                 .withServerCertificate(updateCertificate(presented.get(), result)))
                 .compose(result -> result == null

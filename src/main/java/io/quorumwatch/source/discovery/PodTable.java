@@ -127,12 +127,30 @@ final class PodTable implements PodSource.Table {
             return ended;
         }
         if (entry == null) {
-            return new Pod(config.namespace(), null, null, current ? State.DELETED : State.UNKNOWN, "", null, false, null, null);
+            return new Pod(
+                    config.namespace(),
+                    null,
+                    null,
+                    current ? State.DELETED : State.UNKNOWN,
+                    "",
+                    null,
+                    false,
+                    null,
+                    null);
         }
         Pod last = entry.pod();
         return current
                 ? last
-                : new Pod(last.namespace(), last.uid(), last.address(), State.UNKNOWN, "", null, last.terminating(), null, null);
+                : new Pod(
+                        last.namespace(),
+                        last.uid(),
+                        last.address(),
+                        State.UNKNOWN,
+                        "",
+                        null,
+                        last.terminating(),
+                        null,
+                        null);
     }
 
     private Found member(PodObject pod, Pod status) {

@@ -1,7 +1,5 @@
 package io.quorumwatch.source.exposition;
 
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -19,21 +17,6 @@ public record Page(List<Sample> samples, long lines, long bytes, Map<Malformed, 
 
     /** A page without a line. */
     public static final Page EMPTY = new Page(List.of(), 0, 0, Map.of());
-
-    /** These pages in a row, read as one. */
-    public static Page joined(List<Page> pages) {
-        List<Sample> samples = new ArrayList<>();
-        Map<Malformed, Integer> malformed = new EnumMap<>(Malformed.class);
-        long lines = 0;
-        long bytes = 0;
-        for (Page page : pages) {
-            samples.addAll(page.samples());
-            page.malformed().forEach((reason, count) -> malformed.merge(reason, count, Integer::sum));
-            lines += page.lines();
-            bytes += page.bytes();
-        }
-        return new Page(samples, lines, bytes, malformed);
-    }
 
     public Page {
         samples = List.copyOf(samples);

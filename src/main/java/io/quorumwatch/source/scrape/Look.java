@@ -67,7 +67,22 @@ public record Look(
             @Nullable ByteBuffer body,
             @Nullable ProbeResult probe,
             Map<String, JsonResponse> responses) {
-        this(watched, member, askedAt, answeredAt, failure, error, page, extra, body, probe, responses, null, List.of(), null, null);
+        this(
+                watched,
+                member,
+                askedAt,
+                answeredAt,
+                failure,
+                error,
+                page,
+                extra,
+                body,
+                probe,
+                responses,
+                null,
+                List.of(),
+                null,
+                null);
     }
 
     /** A look of whose failure nothing but the word is known, and whose page nobody keeps. */
@@ -90,7 +105,22 @@ public record Look(
             Instant endedAt,
             RequestFailure cause,
             boolean extra) {
-        return new Look(watched, member, askedAt, endedAt, cause.reason(), cause.detail(), Page.EMPTY, extra, null, null, Map.of(), null, List.of(), cause, null);
+        return new Look(
+                watched,
+                member,
+                askedAt,
+                endedAt,
+                cause.reason(),
+                cause.detail(),
+                Page.EMPTY,
+                extra,
+                null,
+                null,
+                Map.of(),
+                null,
+                List.of(),
+                cause,
+                null);
     }
 
     /** A copy that carries the given probe. */

@@ -177,7 +177,13 @@ final class MemberProber {
         Map<String, ProbeResult.Response> responses = new HashMap<>(own.responses());
         responses.computeIfAbsent(list.request().name(), whole.responses()::get);
         return new ProbeResult(
-                new Connection(whole.connection().at(), null, null, opened.certificateExpiry(), opened.clientCertificateExpiry(), null),
+                new Connection(
+                        whole.connection().at(),
+                        null,
+                        null,
+                        opened.certificateExpiry(),
+                        opened.clientCertificateExpiry(),
+                        null),
                 responses);
     }
 

@@ -77,7 +77,18 @@ public final class RpcCoordinator {
         }
         scheduler.scraped(responses.stream().noneMatch(RpcResponse::failed));
         ByteBuffer body = transcript == null ? null : StandardCharsets.UTF_8.encode(transcript.drain(responses));
-        return new Look(look.watched(), look.member(), look.askedAt(), look.answeredAt(), null, null, page, look.extra(), body, look.probe(), Map.of());
+        return new Look(
+                look.watched(),
+                look.member(),
+                look.askedAt(),
+                look.answeredAt(),
+                null,
+                null,
+                page,
+                look.extra(),
+                body,
+                look.probe(),
+                Map.of());
     }
 
     /** Returns the body of a lane's next request, or null if there is none for now. */

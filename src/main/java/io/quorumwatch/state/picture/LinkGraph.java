@@ -181,19 +181,6 @@ public final class LinkGraph {
         return missing.size() > 1 || members.size() > 2 || members.stream().anyMatch(member -> lacks(member) > 1);
     }
 
-    /** A joined member whose links to all of several joined peers are missing; null if there is none. */
-    public @Nullable String isolated() {
-        return joined.ends().stream()
-                .map(LinkEnd::name)
-                .filter(name -> joined() > 2
-                        && missing.keySet().stream()
-                                        .filter(link -> link.ends().contains(name))
-                                        .count()
-                                == joined() - 1)
-                .findFirst()
-                .orElse(null);
-    }
-
     /** Since when one of {@link #missing()} has been down; null for any other link. */
     public @Nullable Instant downSince(Link link) {
         return missing.getOrDefault(link, missing.get(new Link(link.to(), link.from())));

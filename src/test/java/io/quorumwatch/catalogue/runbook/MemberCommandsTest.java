@@ -2,8 +2,8 @@ package io.quorumwatch.catalogue.runbook;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.testing.Records;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;

@@ -3,13 +3,12 @@ package io.quorumwatch.cli.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
-import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.testing.Records;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -18,7 +17,11 @@ import picocli.CommandLine;
 class ListenOptionTest {
 
     private static final Path WEB = Path.of("web.yaml");
-    private static final AgentConfig CONFIG = Records.agentConfig(new AgentSettings("a", null, AgentSettings.DEFAULT_MAX_MEMBERS), Records.httpSettings("127.0.0.1", 9745, WEB), new NotifySettings(List.of(), List.of()), List.of());
+    private static final AgentConfig CONFIG = Records.agentConfig(
+            new AgentSettings("a", null, AgentSettings.DEFAULT_MAX_MEMBERS),
+            Records.httpSettings("127.0.0.1", 9745, WEB),
+            new NotifySettings(List.of(), List.of()),
+            List.of());
 
     private final ListenOption option = new ListenOption();
 

@@ -2,7 +2,6 @@ package io.quorumwatch.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -27,6 +27,7 @@ import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.runtime.AgentRuntime;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Recording;
@@ -230,7 +231,9 @@ class AddressPromisesVertxTest {
                 yaml,
                 directory.resolve("quorumwatch.yaml"),
                 new ProfileVocabulary(profiles, Condition.keys(), Limit.ranges()));
-        Agent agent = new Agent(config, VertxMetrics.newRegistry(), profiles, time, WebConfig.OPEN, List.of());
+        Agent agent = new Agent(
+                new AgentRuntime(config, VertxMetrics.newRegistry(), profiles, time, WebConfig.OPEN, List.of())
+                        .interceptBus());
         time.await(vertx.deployVerticle(agent));
         return agent;
     }

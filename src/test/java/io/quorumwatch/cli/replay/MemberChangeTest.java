@@ -3,7 +3,6 @@ package io.quorumwatch.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
@@ -12,6 +11,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.RosterInputs;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,6 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
@@ -17,6 +16,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;
@@ -130,7 +130,8 @@ class ModelledIncidentsTest {
         signals.set(Signal.MAJORITY_INDEX, (double) now.getEpochSecond());
         signals.set("primary", leads);
         signals.set("archive-failing", leads * archiveFailing);
-        ClientCheck check = Records.clientCheck(ClientCheck.Kind.WRITE, write, now, 0.1, write == ClientCheck.Outcome.PASSED ? null : "error", fault);
+        ClientCheck check = Records.clientCheck(
+                ClientCheck.Kind.WRITE, write, now, 0.1, write == ClientCheck.Outcome.PASSED ? null : "error", fault);
         return failed(member, null).with(signals.build(), MemberStatus.NONE.withChecks(List.of(check)));
     }
 

@@ -104,7 +104,17 @@ class RecordedCausesTest {
     /** The line of a scrape, probe and check that all failed for this cause. */
     private static String record(RequestFailure cause) throws Exception {
         var connection = new MemberStatus.Connection(NOW, cause.reason(), null, null, null, cause);
-        var check = new ClientCheck(ClientCheck.Kind.READ, ClientCheck.Outcome.FAILED, NOW, 1, "error", null, cause, null, Map.of(), null)
+        var check = new ClientCheck(
+                        ClientCheck.Kind.READ,
+                        ClientCheck.Outcome.FAILED,
+                        NOW,
+                        1,
+                        "error",
+                        null,
+                        cause,
+                        null,
+                        Map.of(),
+                        null)
                 .withServerCertificate(CERTIFICATE);
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (PagesWriter writer = new PagesWriter(file)) {

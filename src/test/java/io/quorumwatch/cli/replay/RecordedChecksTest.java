@@ -2,8 +2,6 @@ package io.quorumwatch.cli.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
-import java.util.Map;
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.bus.ClientCheck;
@@ -19,12 +17,14 @@ import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.CustomProfiles;
+import io.quorumwatch.testing.Records;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 
@@ -48,7 +48,18 @@ class RecordedChecksTest {
                 CustomProfiles.cluster(profile, keys + " members: [{name: a, metrics: 'https://a.test'}]");
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         try (PagesWriter writer = new PagesWriter(file)) {
-            writer.write(new Look("c", cluster.members().get(0), NOW, NOW, failure, error, Page.EMPTY, false, null, null, Map.of())
+            writer.write(new Look(
+                            "c",
+                            cluster.members().get(0),
+                            NOW,
+                            NOW,
+                            failure,
+                            error,
+                            Page.EMPTY,
+                            false,
+                            null,
+                            null,
+                            Map.of())
                     .withChecks(checks));
         }
         String line = new String(

@@ -130,6 +130,17 @@ class RecordingQueueTest {
 
     private static Look look(
             int member, long asked, @Nullable ScrapeFailure failure, byte @Nullable [] body, boolean extra) {
-        return new Look("kv", KV.members().get(member), START.plusMillis(asked), START.plusMillis(asked + 7), failure, null, Page.EMPTY, extra, body == null ? null : ByteBuffer.wrap(body), null, Map.of());
+        return new Look(
+                "kv",
+                KV.members().get(member),
+                START.plusMillis(asked),
+                START.plusMillis(asked + 7),
+                failure,
+                null,
+                Page.EMPTY,
+                extra,
+                body == null ? null : ByteBuffer.wrap(body),
+                null,
+                Map.of());
     }
 }

@@ -3,7 +3,6 @@ package io.quorumwatch.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.ClientCheck;
@@ -13,6 +12,7 @@ import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.Agent;
 import io.quorumwatch.AgentOptions;
-import io.quorumwatch.Agents;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
@@ -64,7 +63,7 @@ class ClusteredHostIT {
                 "the cluster is healthy",
                 Waiting.LIMIT,
                 () -> assertThat(healthy.health().status().healthy()).isTrue());
-        assertThat(Origin.of(await(remote.eventBus().request(Addresses.HEALTH, null))))
+        assertThat(Origin.of(await(remote.eventBus().request(Addresses.HEALTH_REQUEST, null))))
                 .isEqualTo("healthy");
         List<String> lines = new CopyOnWriteArrayList<>();
         FleetSubscriber subscriber = new FleetSubscriber("kv", lines::add);
@@ -89,8 +88,7 @@ class ClusteredHostIT {
                     .allMatch(body -> body.path("details").toString().contains("\"healthy\""));
         }
         for (int turn = 0; turn < 4; turn++) {
-            assertThat(Origin.of(await(first.eventBus().request(Addresses.HEALTH, null))))
-                    .isEqualTo("healthy");
+
             assertThat(Origin.of(await(subscriber.currentHealth()))).isIn("healthy", "failing");
             Message<HealthReport> response = await(remote.eventBus().request(Addresses.healthRequest("failing"), null));
             assertThat(response.body().status()).isEqualTo(HealthStatus.NOT_READY);
@@ -141,12 +139,13 @@ class ClusteredHostIT {
                 etcd_server_is_leader %d
                 etcd_server_proposals_committed_total 1
                 """.formatted(leaders, leaders)));
-        Agent agent = Agents.fromFile(
-                Files.writeString(directory.resolve(id + ".yaml"), """
+        Agent agent = new Agent(
+                new AgentOptions().setConfigFile(Files.writeString(directory.resolve(id + ".yaml"), """
                 agent: {id: %s, journal-directory: none}
                 http: {listen: "127.0.0.1:0"}
                 clusters: [{name: kv, profile: etcd, poll-every: 1s, members: [{name: %s-member, metrics: "%s"}]}]
-                """.formatted(id, id, member.metrics())));
+                """.formatted(
+                                id, id, member.metrics()))));
         await(vertx.deployVerticle(agent));
         return agent;
     }

@@ -2,12 +2,12 @@ package io.quorumwatch.incident.diagnosis;
 
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 
-import java.util.Map;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.RequestFailure.Kind;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,7 +58,17 @@ class AgentDiagnosisTest {
 
     private static MemberStatus failedLookupAt(int second) {
         RequestFailure failure = RequestFailure.of(Kind.DNS, "no such host");
-        return MemberStatus.NONE.withChecks(List.of(new ClientCheck(ClientCheck.Kind.READ, ClientCheck.Outcome.FAILED, Case.START.plusSeconds(second), 0, failure.message(), null, failure, null, Map.of(), null)));
+        return MemberStatus.NONE.withChecks(List.of(new ClientCheck(
+                ClientCheck.Kind.READ,
+                ClientCheck.Outcome.FAILED,
+                Case.START.plusSeconds(second),
+                0,
+                failure.message(),
+                null,
+                failure,
+                null,
+                Map.of(),
+                null)));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.quorumwatch.incident.diagnosis;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
@@ -28,6 +27,7 @@ import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
@@ -230,7 +230,20 @@ public final class Case {
     private MemberReading page(String name, State state) {
         Signals.Builder signals = new Signals.Builder();
         state.signals.forEach(signals::set);
-        return Records.reading("acme", name, state.role, now, now, null, false, state.restarts, signals.build(), state.links, "id-" + name, state.group, state.network)
+        return Records.reading(
+                        "acme",
+                        name,
+                        state.role,
+                        now,
+                        now,
+                        null,
+                        false,
+                        state.restarts,
+                        signals.build(),
+                        state.links,
+                        "id-" + name,
+                        state.group,
+                        state.network)
                 .with(signals.build(), state.status);
     }
 

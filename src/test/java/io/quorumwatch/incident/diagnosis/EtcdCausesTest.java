@@ -2,7 +2,6 @@ package io.quorumwatch.incident.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.MemberStatus;
@@ -11,6 +10,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.cli.replay.Replayed;
+import io.quorumwatch.testing.Records;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -135,8 +135,7 @@ class EtcdCausesTest {
 
     @Test
     void expiredCertificateExplainsTheFailingConnections() {
-        MemberStatus expired =
-                MemberStatus.of(Records.connection(Case.START, ScrapeFailure.TLS, null, Case.START));
+        MemberStatus expired = MemberStatus.of(Records.connection(Case.START, ScrapeFailure.TLS, null, Case.START));
         Case.of("etcd", 3)
                 .status(expired, "m2")
                 .passes(1)

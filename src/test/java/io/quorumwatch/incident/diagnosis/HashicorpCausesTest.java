@@ -5,8 +5,8 @@ import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
@@ -60,7 +60,24 @@ class HashicorpCausesTest {
     })
     void vaultsExplanationDecidesWhatStatus400Means(String complaint, String cause) {
         Case cluster = Case.without("vault", 1);
-        MemberReading rejected = new MemberReading("acme", "m1", "committee", Case.START, Case.START, ScrapeFailure.BAD_STATUS, false, false, new Signals.Builder().build(), Map.of(), null, null, null, "status 400; the member may require https", complaint, MemberStatus.NONE, null);
+        MemberReading rejected = new MemberReading(
+                "acme",
+                "m1",
+                "committee",
+                Case.START,
+                Case.START,
+                ScrapeFailure.BAD_STATUS,
+                false,
+                false,
+                new Signals.Builder().build(),
+                Map.of(),
+                null,
+                null,
+                null,
+                "status 400; the member may require https",
+                complaint,
+                MemberStatus.NONE,
+                null);
         assertThat(cluster.file().read(rejected)).isTrue();
         assertThat(new SetupDiagnosis().consider(cluster.file(), cluster.now()))
                 .extracting(Hypothesis::cause)

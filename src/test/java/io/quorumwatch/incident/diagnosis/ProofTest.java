@@ -2,7 +2,6 @@ package io.quorumwatch.incident.diagnosis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
@@ -12,6 +11,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.runbook.Cause;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -4,7 +4,6 @@ import static io.quorumwatch.bus.Likelihood.LIKELY;
 import static io.quorumwatch.bus.Likelihood.VERY_LIKELY;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberStatus;
@@ -12,6 +11,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.replay.Replayed;
 import io.quorumwatch.client.Failure;
+import io.quorumwatch.testing.Records;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
@@ -126,7 +126,11 @@ class ServiceCausesTest {
     void aFailedHandshakeNamesTheSettingEvenWhileScrapesSucceed(Exception thrown, String cause, String step) {
         Case cluster = Case.of("consul", 3);
         cluster.status(
-                        MemberStatus.of(Records.connection(cluster.now(), ScrapeFailure.TLS, Failure.classify(thrown).detail(), null)),
+                        MemberStatus.of(Records.connection(
+                                cluster.now(),
+                                ScrapeFailure.TLS,
+                                Failure.classify(thrown).detail(),
+                                null)),
                         "m2")
                 .passes(6)
                 .firesFor("m2", "connections-failing")
@@ -219,6 +223,12 @@ class ServiceCausesTest {
 
     private static MemberStatus checked(Case cluster, ClientCheck.Outcome outcome) {
         String error = outcome == ClientCheck.Outcome.PASSED ? null : "no space";
-        return MemberStatus.NONE.withChecks(List.of(Records.clientCheck(ClientCheck.Kind.WRITE, outcome, cluster.now(), 0.1, error, error == null ? null : ClientCheck.Fault.NO_SPACE)));
+        return MemberStatus.NONE.withChecks(List.of(Records.clientCheck(
+                ClientCheck.Kind.WRITE,
+                outcome,
+                cluster.now(),
+                0.1,
+                error,
+                error == null ? null : ClientCheck.Fault.NO_SPACE)));
     }
 }

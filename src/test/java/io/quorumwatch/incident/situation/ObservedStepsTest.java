@@ -201,7 +201,23 @@ class ObservedStepsTest {
         Case cluster = Case.etcd(3).passes(20).firesFor("m3", "fsync-slow");
         Incident slow = cluster.ledger.evaluate(cluster.now());
         Impact impact = new Impact(Impact.Service.SERVING, stalled ? Map.of("m3", "stalled") : Map.of());
-        Incident incident = new Incident(slow.watched(), slow.id(), slow.state(), slow.at(), slow.openedAt(), null, slow.severity(), slow.conditions(), slow.causes(), null, impact, slow.durations(), slow.facts(), null, null, List.of());
+        Incident incident = new Incident(
+                slow.watched(),
+                slow.id(),
+                slow.state(),
+                slow.at(),
+                slow.openedAt(),
+                null,
+                slow.severity(),
+                slow.conditions(),
+                slow.causes(),
+                null,
+                impact,
+                slow.durations(),
+                slow.facts(),
+                null,
+                null,
+                List.of());
 
         Message message = new MessageComposer(new IncidentSummary(incident, cluster.plan())).compose("");
 

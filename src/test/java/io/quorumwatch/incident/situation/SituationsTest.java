@@ -2,7 +2,6 @@ package io.quorumwatch.incident.situation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
@@ -18,6 +17,7 @@ import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.logs.LogReader;
+import io.quorumwatch.testing.Records;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,6 @@ package io.quorumwatch.incident.summary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
@@ -22,6 +21,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.UserProfile;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -87,7 +87,20 @@ class IncidentSummaryTest {
         causes = List.of(
                 cause("member-frozen", "m1 is unresponsive", "member-down").withHarmlessStep("Inspect."),
                 cause("disk-slow", "disk writes are slow", "member-down").asProven(),
-                Records.rankedCause("split-brain-risk", Likelihood.LIKELY, none, none, none, none, "Fence.", List.of("split-brain-risk"), false, "m1 may accept writes", true, false, none));
+                Records.rankedCause(
+                        "split-brain-risk",
+                        Likelihood.LIKELY,
+                        none,
+                        none,
+                        none,
+                        none,
+                        "Fence.",
+                        List.of("split-brain-risk"),
+                        false,
+                        "m1 may accept writes",
+                        true,
+                        false,
+                        none));
 
         assertThat(new IncidentSummary(incident(), PLAN).nextSteps()).isEqualTo("Fence.\nCheck.");
         assertThat(message().step()).isEqualTo("Fence.");
@@ -215,7 +228,8 @@ class IncidentSummaryTest {
 
     @Test
     void aMessageOrdersNoRefusedRestartAndPointsToTheProcedure() {
-        causes = List.of(stopped(new FirstStep("Restart m1.", true, false, List.of(), List.of())).withNote("Restore m2 first."));
+        causes = List.of(stopped(new FirstStep("Restart m1.", true, false, List.of(), List.of()))
+                .withNote("Restore m2 first."));
 
         assertThat(message().step()).startsWith("Restore m2 first. Read the full procedure before any restart.");
         assertThat(message().details()).isEqualTo("Full procedure: `quorumwatch explain kv`");
@@ -223,7 +237,9 @@ class IncidentSummaryTest {
 
     @Test
     void theStepThatRestoresServiceLeads() {
-        causes = List.of(stopped(FirstStep.of("Add m1 again.")), stopped(new FirstStep("Start m2.", false, true, List.of(), List.of())));
+        causes = List.of(
+                stopped(FirstStep.of("Add m1 again.")),
+                stopped(new FirstStep("Start m2.", false, true, List.of(), List.of())));
 
         assertThat(message().step()).isEqualTo("Start m2. (m2: 127.0.0.1)");
     }
@@ -358,14 +374,43 @@ class IncidentSummaryTest {
 
     private static RankedCause cause(String key, String headline, String explains, String... subjects) {
         List<String> none = List.of();
-        return Records.rankedCause(key, Likelihood.LIKELY, List.of(subjects), none, none, none, "Check.", List.of(explains), false, headline, false, false, none);
+        return Records.rankedCause(
+                key,
+                Likelihood.LIKELY,
+                List.of(subjects),
+                none,
+                none,
+                none,
+                "Check.",
+                List.of(explains),
+                false,
+                headline,
+                false,
+                false,
+                none);
     }
 
     private Incident incident() {
         List<IncidentCondition> firing = conditions.stream()
                 .map(key -> new IncidentCondition(key, null, Severity.WARNING, START, true, null))
                 .toList();
-        return new Incident("kv", "kv-1", IncidentState.OPENED, START.plusSeconds(20), START, null, severity, firing, causes, null, impact, durations, facts, null, null, List.of());
+        return new Incident(
+                "kv",
+                "kv-1",
+                IncidentState.OPENED,
+                START.plusSeconds(20),
+                START,
+                null,
+                severity,
+                firing,
+                causes,
+                null,
+                impact,
+                durations,
+                facts,
+                null,
+                null,
+                List.of());
     }
 
     private String text() {

@@ -8,6 +8,7 @@ import io.quorumwatch.Agent;
 import io.quorumwatch.Agents;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.metrics.VertxMetrics;
+import io.quorumwatch.testing.TestAgents;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.FreePorts;
@@ -74,7 +75,7 @@ final class GuardedPods implements AutoCloseable {
                 tools.files().path().resolve("agent.conf"),
                 Files.readString(tools.kubeconfig())
                         .replace(adminToken, tools.run("kubectl", "create", "token", "guard-quorumwatch")));
-        agent = new Agent(config("enforce"), VertxMetrics.newRegistry());
+        agent = TestAgents.of(config("enforce"), VertxMetrics.newRegistry());
         Waiting.await(vertx.deployVerticle(agent));
     }
 

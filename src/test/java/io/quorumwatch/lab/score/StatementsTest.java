@@ -96,7 +96,23 @@ class StatementsTest {
 
     private static List<Check> misses(
             Impact.Service service, Durations durations, RankedCause cause, IncidentFact... facts) {
-        Incident message = new Incident("kv", "kv-1", IncidentState.CHANGED, AT, Instant.ofEpochSecond(3), null, Severity.WARNING, List.of(), List.of(cause), null, new Impact(service, Map.of()), durations, List.of(facts), null, null, List.of());
+        Incident message = new Incident(
+                "kv",
+                "kv-1",
+                IncidentState.CHANGED,
+                AT,
+                Instant.ofEpochSecond(3),
+                null,
+                Severity.WARNING,
+                List.of(),
+                List.of(cause),
+                null,
+                new Impact(service, Map.of()),
+                durations,
+                List.of(facts),
+                null,
+                null,
+                List.of());
         return Statements.check(TRUTH, List.of(message), each -> each.cause().equals("member-stopped"))
                 .misses()
                 .stream()

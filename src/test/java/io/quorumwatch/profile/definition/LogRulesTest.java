@@ -3,8 +3,8 @@ package io.quorumwatch.profile.definition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
+import io.quorumwatch.testing.Records;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

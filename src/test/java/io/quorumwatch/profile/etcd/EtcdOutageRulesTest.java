@@ -3,7 +3,6 @@ package io.quorumwatch.profile.etcd;
 import static io.quorumwatch.profile.etcd.EtcdEvaluation.indexes;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Connection;
@@ -15,6 +14,7 @@ import io.quorumwatch.profile.etcd.EtcdEvaluation.Metrics;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import io.quorumwatch.testing.Looks;
+import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Random;
@@ -104,7 +104,8 @@ class EtcdOutageRulesTest {
 
     @Test
     void theClusterServesWhileOneMemberAcceptsConnections() {
-        ProbeResult failed = new ProbeResult(Records.connection(Looks.START, ScrapeFailure.TIMEOUT, null, null), Map.of());
+        ProbeResult failed =
+                new ProbeResult(Records.connection(Looks.START, ScrapeFailure.TIMEOUT, null, null), Map.of());
         etcd.probes(member -> member == 3 ? null : failed);
         etcd.run(30, IDLE);
         assertThat(etcd.firing())
@@ -120,7 +121,8 @@ class EtcdOutageRulesTest {
 
     @Test
     void membersThatAllCloseNewConnectionsPageAfterAMinuteWithoutClaimingAnOutage() {
-        ProbeResult closed = new ProbeResult(Records.connection(Looks.START, ScrapeFailure.CLOSED, null, null), Map.of());
+        ProbeResult closed =
+                new ProbeResult(Records.connection(Looks.START, ScrapeFailure.CLOSED, null, null), Map.of());
         etcd.probes(member -> member == 3 ? null : closed);
         etcd.run(90, IDLE);
         assertThat(etcd.everFired()).containsExactly("connections-failing m1", "connections-failing m2");
@@ -232,8 +234,8 @@ class EtcdOutageRulesTest {
     }
 
     private void certificateExpiresIn(Duration time) {
-        etcd.probes(
-                member -> new ProbeResult(Records.connection(Looks.START, null, null, Looks.START.plus(time)), Map.of()));
+        etcd.probes(member ->
+                new ProbeResult(Records.connection(Looks.START, null, null, Looks.START.plus(time)), Map.of()));
         etcd.run(7, IDLE);
     }
 

@@ -2,10 +2,10 @@ package io.quorumwatch.profile.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.profile.definition.LineRule;
 import io.quorumwatch.source.logs.line.LineParser;
+import io.quorumwatch.testing.Records;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.quorumwatch.profile.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import io.quorumwatch.profile.definition.How;
 import io.quorumwatch.profile.definition.Source;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,18 @@ import org.junit.jupiter.api.Test;
 
 class FailingAttemptsTest {
 
-    private static final Source SOURCE = new Source(List.of("failures", "attempts"), Map.of(), How.MOSTLY_FAILING, false, false, false, false, null, false, List.of(), Duration.ZERO);
+    private static final Source SOURCE = new Source(
+            List.of("failures", "attempts"),
+            Map.of(),
+            How.MOSTLY_FAILING,
+            false,
+            false,
+            false,
+            false,
+            null,
+            false,
+            List.of(),
+            Duration.ZERO);
 
     private final FailingAttempts attempts = new FailingAttempts();
 

@@ -2,11 +2,11 @@ package io.quorumwatch.profile.reading;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import io.quorumwatch.profile.definition.How;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.testing.Pages;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,8 @@ class SparingPercentilesTest {
     private static final Offset<Double> EXACT = Offset.offset(1e-9);
 
     private final SparingPercentiles percentiles = new SparingPercentiles();
-    private final Source fsync = new Source(List.of(FAMILY), Map.of(), How.P99, true, false, false, false, null, false, List.of(), Duration.ZERO);
+    private final Source fsync = new Source(
+            List.of(FAMILY), Map.of(), How.P99, true, false, false, false, null, false, List.of(), Duration.ZERO);
     private int asked;
     private int slow;
 

@@ -5,10 +5,8 @@ import static io.quorumwatch.testing.FakeNameServer.srv;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
-import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DiscoverConfig;
@@ -17,6 +15,7 @@ import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.FakeNameServer;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Future;
@@ -83,7 +82,11 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
     }
 
     private static AgentConfig config(ClusterConfig... clusters) {
-        return Records.agentConfig(new AgentSettings("test", null, AgentSettings.DEFAULT_MAX_MEMBERS), Records.httpSettings("127.0.0.1", 0, null), new NotifySettings(List.of(), List.of()), List.of(clusters));
+        return Records.agentConfig(
+                new AgentSettings("test", null, AgentSettings.DEFAULT_MAX_MEMBERS),
+                Records.httpSettings("127.0.0.1", 0, null),
+                new NotifySettings(List.of(), List.of()),
+                List.of(clusters));
     }
 
     private ClusterConfig files(MemberConfig... members) {

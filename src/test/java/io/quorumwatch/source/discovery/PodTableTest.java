@@ -2,7 +2,6 @@ package io.quorumwatch.source.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -11,6 +10,7 @@ import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.testing.Pods;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Seeds;
 import java.util.Collection;
 import java.util.HashMap;

@@ -3,9 +3,8 @@ package io.quorumwatch.source.logs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.testing.Records;
-import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.testing.Records;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,13 +2,12 @@ package io.quorumwatch.source.logs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.internal.time.SystemClock;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;

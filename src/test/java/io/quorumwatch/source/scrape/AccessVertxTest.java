@@ -6,7 +6,6 @@ import static io.quorumwatch.source.scrape.ScrapeFixture.cluster;
 import static io.quorumwatch.source.scrape.ScrapeFixture.scraping;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.config.ClientOptions;
@@ -17,6 +16,7 @@ import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.Secret;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;

@@ -7,13 +7,13 @@ import static io.quorumwatch.source.scrape.ScrapeFixture.cluster;
 import static io.quorumwatch.source.scrape.ScrapeFixture.scraping;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.RequestFailure.Kind;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -66,8 +66,8 @@ class AgentFaultsVertxTest {
                                 .setCertPath(TLS + "/member.pem")
                                 .setKeyPath(TLS + "/member.key")));
         Path keyFile = key == null ? Files.createFile(directory.resolve("empty.key")) : TLS.resolve(key);
-        Access access =
-                Records.access(null, null, null, null, null, true, new Access.Identity(TLS.resolve(certificate), keyFile));
+        Access access = Records.access(
+                null, null, null, null, null, true, new Access.Identity(TLS.resolve(certificate), keyFile));
 
         RequestFailure failure =
                 firstFailure(vertx, "https://127.0.0.1:" + server.port(), access, Duration.ofSeconds(18));

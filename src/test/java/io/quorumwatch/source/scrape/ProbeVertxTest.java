@@ -4,7 +4,6 @@ import static io.quorumwatch.testing.Waiting.await;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -14,6 +13,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
@@ -203,7 +203,14 @@ class ProbeVertxTest implements ScrapeObserver {
                 .setTrustOptions(new PemTrustOptions().addCertPath(tls + "rsa.pem"))
                 .setKeyCertOptions(
                         new PemKeyCertOptions().setCertPath(tls + "member.pem").setKeyPath(tls + "member.key"));
-        access = Records.access(null, null, null, null, null, true, new Access.Identity(Path.of(tls, "rsa.pem"), Path.of(tls, "rsa-pkcs8.key")));
+        access = Records.access(
+                null,
+                null,
+                null,
+                null,
+                null,
+                true,
+                new Access.Identity(Path.of(tls, "rsa.pem"), Path.of(tls, "rsa-pkcs8.key")));
         watch(vertx, "etcd", request -> request.response().end(MEMBERS));
         assertThat(requireNonNull(readings.get(0).status().connection()).clientCertificateExpiry())
                 .isEqualTo(Instant.parse("2126-10-30T04:26:41Z"));

@@ -2,7 +2,6 @@ package io.quorumwatch.source.scrape;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signals;
@@ -12,6 +11,7 @@ import io.quorumwatch.config.Parameters;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.Sample;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
@@ -153,7 +153,20 @@ final class ScrapeFixture {
                 throw new IllegalStateException("thrown by the test");
             }
             ScrapeFailure failure = look.failure();
-            return Records.reading(look.watched(), look.member().name(), look.member().role(), look.askedAt(), look.answeredAt(), failure, look.extra(), false, Signals.NONE, Map.of(), null, null, null);
+            return Records.reading(
+                    look.watched(),
+                    look.member().name(),
+                    look.member().role(),
+                    look.askedAt(),
+                    look.answeredAt(),
+                    failure,
+                    look.extra(),
+                    false,
+                    Signals.NONE,
+                    Map.of(),
+                    null,
+                    null,
+                    null);
         }
     }
 }

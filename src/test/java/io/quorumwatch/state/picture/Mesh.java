@@ -1,14 +1,13 @@
 package io.quorumwatch.state.picture;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
@@ -114,7 +113,20 @@ final class Mesh {
         signals.set(Signal.BONDS, Collections.frequency(links.values(), true));
         signals.set(Signal.COMMIT_INDEX, index);
         signals.set(Signal.MAJORITY_INDEX, index);
-        return Records.reading("acme", name(member), "committee", now, now, null, false, restarting.remove(member), Signals.NONE, namesPeers ? links : Map.of(), null, null, null)
+        return Records.reading(
+                        "acme",
+                        name(member),
+                        "committee",
+                        now,
+                        now,
+                        null,
+                        false,
+                        restarting.remove(member),
+                        Signals.NONE,
+                        namesPeers ? links : Map.of(),
+                        null,
+                        null,
+                        null)
                 .with(signals.build(), Records.memberStatus(null, healthy, null, null, List.of(), false, null, null));
     }
 }

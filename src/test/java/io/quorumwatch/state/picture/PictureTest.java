@@ -2,13 +2,13 @@ package io.quorumwatch.state.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.config.Pod;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.state.Link;
 import io.quorumwatch.state.picture.Presence.Kind;
 import io.quorumwatch.state.picture.Presence.Witness;
 import io.quorumwatch.state.picture.Quorum.Basis;
+import io.quorumwatch.testing.Records;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -167,7 +167,8 @@ class PictureTest {
     @Test
     void kubernetesIsASecondWitnessButPeersOutweighIt() {
         Pod.LostNode node = new Pod.LostNode("second", false);
-        Pod pod = Records.pod("storage", "uid", "10.0.0.5", Pod.State.RUNNING, "", null).on(node);
+        Pod pod = Records.pod("storage", "uid", "10.0.0.5", Pod.State.RUNNING, "", null)
+                .on(node);
         mesh.run(5);
         mesh.state = mesh.state.withPlan(Committee.named(
                 "acme",

@@ -3,7 +3,6 @@ package io.quorumwatch.watcher.agent;
 import static io.quorumwatch.catalogue.Condition.WATCHER_BLIND;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
@@ -12,6 +11,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.watcher.rule.ConcernJudge;
 import io.quorumwatch.watcher.rule.Scene;
@@ -99,6 +99,19 @@ class WatcherRulesTest {
     }
 
     private static MemberReading look(MemberConfig member, Instant at, @Nullable ScrapeFailure failure) {
-        return Records.reading("acme", member.name(), member.role(), at, at, failure, false, false, Signals.NONE, Map.of(), null, null, null);
+        return Records.reading(
+                "acme",
+                member.name(),
+                member.role(),
+                at,
+                at,
+                failure,
+                false,
+                false,
+                Signals.NONE,
+                Map.of(),
+                null,
+                null,
+                null);
     }
 }

@@ -2,7 +2,6 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -15,6 +14,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.profile.mosaik.discovery.DiscoveryRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.watcher.member.MemberWatcher;
 import java.time.Instant;
@@ -50,7 +50,8 @@ class ChangingMembersTest {
         group.set(Signal.START_TIME, 1);
         Signals signals = group.build();
         for (String member : members) {
-            judge.read(Records.reading("kv", member, "voter", now, now, null, false, restarted, signals, Map.of(), null, null, null));
+            judge.read(Records.reading(
+                    "kv", member, "voter", now, now, null, false, restarted, signals, Map.of(), null, null, null));
         }
         said.addAll(judge.judge(now));
     }
@@ -173,7 +174,20 @@ class ChangingMembersTest {
         Signals signals = registry.build();
         List<Verdict> verdicts = afterItHasGrown(
                 DiscoveryRules::new,
-                judge -> judge.read(Records.reading("mix", "m1", "committee", BEGIN, BEGIN, null, false, false, signals, Map.of(), null, null, null)));
+                judge -> judge.read(Records.reading(
+                        "mix",
+                        "m1",
+                        "committee",
+                        BEGIN,
+                        BEGIN,
+                        null,
+                        false,
+                        false,
+                        signals,
+                        Map.of(),
+                        null,
+                        null,
+                        null)));
         assertThat(verdicts)
                 .filteredOn(verdict -> verdict.condition().equals(Condition.SERVER_REGISTRY_INCOMPLETE.key()))
                 .singleElement()

@@ -2,7 +2,6 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
@@ -19,6 +18,7 @@ import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.watcher.bond.BondWatcher;
 import io.quorumwatch.watcher.member.MemberWatcher;
@@ -120,7 +120,8 @@ class ConcernJudgeTest {
             Instant at = BEGIN.plusSeconds(from).plusSeconds(second);
             Signals.Builder page = new Signals.Builder();
             page.set(Signal.CPU_SECONDS, second);
-            judge.read(Records.reading("kv", "m1", "committee", at, at, null, false, false, page.build(), Map.of(), null, null, null));
+            judge.read(Records.reading(
+                    "kv", "m1", "committee", at, at, null, false, false, page.build(), Map.of(), null, null, null));
             said.addAll(judge.judge(at));
         }
         return said.stream()
@@ -150,7 +151,8 @@ class ConcernJudgeTest {
         Signals.Builder signals = new Signals.Builder();
         signals.set(Signal.IN_GROUP, 1);
         signals.set(Signal.BONDS, 2);
-        return Records.reading("kv", member, "voter", BEGIN, BEGIN, null, false, false, signals.build(), Map.of(), null, null, null);
+        return Records.reading(
+                "kv", member, "voter", BEGIN, BEGIN, null, false, false, signals.build(), Map.of(), null, null, null);
     }
 
     private ConcernJudge judgeWith(ThresholdOverride memberDown) {

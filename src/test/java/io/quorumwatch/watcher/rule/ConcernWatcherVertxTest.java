@@ -2,12 +2,10 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
@@ -16,6 +14,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.watcher.round.RoundFinalityTimer;
@@ -136,7 +135,20 @@ class ConcernWatcherVertxTest {
         vertx.eventBus()
                 .publish(
                         Addresses.reading("acme"),
-                        Records.reading("acme", member, "committee", at, at, null, false, false, signals.build(), Map.of(), null, null, null));
+                        Records.reading(
+                                "acme",
+                                member,
+                                "committee",
+                                at,
+                                at,
+                                null,
+                                false,
+                                false,
+                                signals.build(),
+                                Map.of(),
+                                null,
+                                null,
+                                null));
     }
 
     /** Its context has done what was asked of it before, and what it said has been heard. */

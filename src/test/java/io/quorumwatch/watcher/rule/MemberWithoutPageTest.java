@@ -2,8 +2,6 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.UnknownReason;
@@ -11,6 +9,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;
@@ -52,7 +51,20 @@ class MemberWithoutPageTest {
                 signals.set(Signal.ROUNDS_FINALIZED, second / 3);
                 signals.set(Signal.ELECTIONS, 1);
                 signals.set(Signal.GROUP_ACTIVITY, 7 * second);
-                List<Verdict> unused = panel.read(Records.reading("acme", "server-" + i, "committee", now, now, null, false, false, signals.build(), Map.of(), null, null, null));
+                List<Verdict> unused = panel.read(Records.reading(
+                        "acme",
+                        "server-" + i,
+                        "committee",
+                        now,
+                        now,
+                        null,
+                        false,
+                        false,
+                        signals.build(),
+                        Map.of(),
+                        null,
+                        null,
+                        null));
             }
         }
         assertThat(panel.standing(now).stream()

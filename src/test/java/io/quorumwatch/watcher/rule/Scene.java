@@ -2,7 +2,6 @@ package io.quorumwatch.watcher.rule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.testing.Records;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
@@ -25,6 +24,7 @@ import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
+import io.quorumwatch.testing.Records;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -207,7 +207,20 @@ public final class Scene {
             }
             boolean again = restarted;
             restarted = false;
-            return Records.reading("acme", name, "committee", asked, answered, null, extra, again, signals(), links, identity, null, null);
+            return Records.reading(
+                    "acme",
+                    name,
+                    "committee",
+                    asked,
+                    answered,
+                    null,
+                    extra,
+                    again,
+                    signals(),
+                    links,
+                    identity,
+                    null,
+                    null);
         }
 
         private Signals signals() {
