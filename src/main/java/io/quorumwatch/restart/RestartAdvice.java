@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  * @param warnings what a safe restart still interrupts, or what must follow it
  * @param causesOutage whether the approved restart stops a service that clients still use
  * @param nextStep for a refusal, the step of the cluster's incident, which may be about another fault; null if there is none
+ * @param endsByItself whether waiting ends a refusal whose reason alone does not say so
  */
 public record RestartAdvice(
         boolean safe,
@@ -44,7 +45,8 @@ public record RestartAdvice(
         String explanation,
         List<String> warnings,
         boolean causesOutage,
-        @Nullable String nextStep) {
+        @Nullable String nextStep,
+        boolean endsByItself) {
 
     /** Why a restart is safe or unsafe. */
     public enum Reason implements Word {
@@ -125,8 +127,7 @@ public record RestartAdvice(
                 blocking,
                 explanation,
                 warnings,
-                false,
-                null);
+                false, null, false);
     }
 
     /**
@@ -179,6 +180,10 @@ public record RestartAdvice(
                         .filter(member ->
                                 member.up() && state.serving(member.name(), now).serves())
                         .anyMatch(member -> new RestartQuorum(state, conditions, member, now).isBehind(member));
+    }
+
+    RestartAdvice endingByItself() {
+        return new RestartAdvice(safe, reason, voters, majority, remaining, failureTolerance, leads, blocking, explanation, warnings, causesOutage, nextStep, true);
     }
 
     /** This advice, turned into a refusal by another caller's reservation. */

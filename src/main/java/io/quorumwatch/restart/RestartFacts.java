@@ -71,9 +71,7 @@ public record RestartFacts(
                         .filter(each -> each.firing() && advice.blocking().contains(each.condition()))
                         .allMatch(each ->
                                 each.recovering() || now.isBefore(each.since().plus(LASTING)));
-            // Several checks give this reason, and only the one for a scan that is behind ends by itself.
-            case PROFILE_CONSTRAINT -> advice.explanation().contains(RestartText.UNTIL_SCAN_CATCHES_UP);
-            default -> false;
+            default -> advice.endsByItself();
         };
     }
 

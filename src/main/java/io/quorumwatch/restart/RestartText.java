@@ -23,8 +23,6 @@ import java.util.stream.Collectors;
 /** Explains a reason in terms of what was observed. Names are inserted after the placeholders, so they are never expanded. */
 final class RestartText {
 
-    static final String UNTIL_SCAN_CATCHES_UP = "This ends when another node of its chain has caught up.";
-
     private final ClusterState state;
     private final ObservedMember target;
     private final RestartQuorum quorum;
@@ -159,7 +157,7 @@ final class RestartText {
 
     String onlyScanned(List<String> behind) {
         return "Message scanning is behind on " + Prose.list(behind) + ", so messages could go unverified without "
-                + target.name() + ". " + UNTIL_SCAN_CATCHES_UP;
+                + target.name() + ". This ends when another node of its chain has caught up.";
     }
 
     String sharedId() {
