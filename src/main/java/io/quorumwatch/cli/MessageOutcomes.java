@@ -1,5 +1,7 @@
 package io.quorumwatch.cli;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.incident.activity.MessageStatus;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.internal.JsonStreams;
@@ -14,19 +16,24 @@ import java.util.stream.Stream;
 /** Reads from an incident's events what became of its messages. The web UI has the same rules in {@code message-outcomes.js}. */
 record MessageOutcomes(List<JsonNode> entries) {
 
-    private static final Set<String> KINDS = Set.of(IncidentEvent.NOTIFIED, IncidentEvent.HELD, IncidentEvent.FAILED);
-
-    /** A stored event has its message's severity only in the status that begins its detail. */
-    private static final Pattern PAGE_STATUS = Pattern.compile("\\w+ \\((page|critical)\\)");
-
-    /** The kinds of receivers whose messages may be recorded only once for each status. */
-    private static final Pattern RECORDED_ONCE = Pattern.compile("\\((alertmanager|webhook)\\b");
-
     /** Returns the incident's sent, held and failed messages, oldest first. */
     static MessageOutcomes of(JsonNode incident) {
         return new MessageOutcomes(JsonStreams.values(incident.path("events"))
-                .filter(event -> KINDS.contains(event.path("kind").asText()))
+                .filter(event -> IncidentEvent.MESSAGE_KINDS.contains(event.path("kind").asText()))
+                .map(MessageOutcomes::withStatus)
                 .toList());
+    }
+
+    /** An agent of 0.13.0 sends only the texts. */
+    private static JsonNode withStatus(JsonNode entry) {
+        if (entry.has("status")) {
+            return entry;
+        }
+        MessageStatus message = MessageStatus.fromText(receiver(entry), entry.path("detail").asText());
+        return entry.<ObjectNode>deepCopy()
+                .put("status", message.status())
+                .put("pages", message.pages())
+                .put("recorded_once", message.recordedOnce());
     }
 
     /** Whether the entry's status already says what its reason would. */
@@ -36,7 +43,7 @@ record MessageOutcomes(List<JsonNode> entries) {
 
     /** Returns the entry's detail without its error or the end of its hold. */
     static String status(JsonNode entry) {
-        return entry.path("detail").asText().split("[,:]", 2)[0];
+        return entry.path("status").asText();
     }
 
     /** Whether the entry holds an update that the resolution has made needless. */
@@ -63,9 +70,8 @@ record MessageOutcomes(List<JsonNode> entries) {
     }
 
     private boolean mayLackRecordOfRetry(JsonNode failed) {
-        return RECORDED_ONCE.matcher(receiver(failed)).find()
-                && ofSameReceiver(failed)
-                        .anyMatch(each -> isSent(each) && status(each).equals(status(failed)));
+        return ofSameReceiver(failed)
+                        .anyMatch(each -> isSent(each) && each.path("recorded_once").asBoolean() && status(each).equals(status(failed)));
     }
 
     private Stream<JsonNode> after(JsonNode entry) {
@@ -81,7 +87,7 @@ record MessageOutcomes(List<JsonNode> entries) {
     }
 
     private static boolean isPage(JsonNode entry) {
-        return PAGE_STATUS.matcher(status(entry)).matches();
+        return entry.path("pages").asBoolean();
     }
 
     private static boolean isSent(JsonNode entry) {

@@ -1,5 +1,7 @@
 package io.quorumwatch.notify;
 
+import io.quorumwatch.incident.activity.MessageStatus;
+import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.notify.Integration.Occasion;
@@ -14,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class MessageRecorder {
 
     /** What identifies a message across its attempts, whatever changes in its text. */
-    record Message(String cluster, String incident, String status, Reason reason, Duration waited) {
+    record Message(String cluster, String incident, String status, @Nullable Severity severity, Reason reason, Duration waited) {
 
         static Message of(Alert alert, Occasion occasion, Reason reason, Duration waited) {
-            return new Message(alert.cluster(), alert.content().id(), occasion.title(alert), reason, waited);
+            return new Message(alert.cluster(), alert.content().id(), occasion.title(alert), alert.resolved() ? null : alert.severity(), reason, waited);
         }
     }
 
@@ -38,10 +40,11 @@ public final class MessageRecorder {
     public void notified(Delivery delivery, Alert sent, boolean everyChange) {
         Message message = delivery.message();
         String status = everyChange ? Occasion.FIRST.title(sent) : message.status();
+        Severity severity = everyChange ? (sent.resolved() ? null : sent.severity()) : message.severity();
         addOnce(
                 message.cluster(),
-                event(message, IncidentEvent.NOTIFIED, status),
-                known -> everyChange && known.detail().equals(status));
+                event(message, IncidentEvent.NOTIFIED, status, new MessageStatus(status, severity, everyChange)),
+                known -> everyChange && Objects.requireNonNull(known.message()).severity() == severity);
     }
 
     /** Logs the outcome of a repeat that was sent beside the outbox. */
@@ -67,7 +70,8 @@ public final class MessageRecorder {
         delivery.failedMessage = message;
         log(Outcome.FAILED, message, error);
         if (decisive && !message.reason().onlyRefreshes()) {
-            addOnceForReason(message.cluster(), event(message, IncidentEvent.FAILED, message.status() + ": " + error));
+            MessageStatus status = new MessageStatus(message.status(), message.severity(), false);
+            addOnceForReason(message.cluster(), event(message, IncidentEvent.FAILED, message.status() + ": " + error, status));
         }
     }
 
@@ -85,7 +89,7 @@ public final class MessageRecorder {
                             IncidentEvent.HELD,
                             shared.nameOf(receiver),
                             detail,
-                            hold.reason().key()));
+                            hold.reason().key(), new MessageStatus(hold.status(), null, false)));
         }
     }
 
@@ -115,14 +119,14 @@ public final class MessageRecorder {
                 error));
     }
 
-    private IncidentEvent event(Message message, String kind, String detail) {
+    private IncidentEvent event(Message message, String kind, String detail, MessageStatus status) {
         return new IncidentEvent(
                 message.incident(),
                 shared.clock().wall(),
                 kind,
                 shared.nameOf(receiver),
                 detail,
-                message.reason().key());
+                message.reason().key(), status);
     }
 
     private void addOnceForReason(String cluster, IncidentEvent event) {

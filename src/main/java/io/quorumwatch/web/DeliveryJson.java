@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.incident.activity.MessageStatus;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.Maintenance;
@@ -21,8 +22,12 @@ final class DeliveryJson {
 
     /** The fields of an event, without its time and kind. */
     static JsonObject fields(IncidentEvent event) {
-        return JsonObject.of("subject", event.subject(), "detail", event.detail())
+        JsonObject json = JsonObject.of("subject", event.subject(), "detail", event.detail())
                 .mergeIn(reason(event.reason()));
+        MessageStatus message = event.message();
+        return message == null
+                ? json
+                : json.put("status", message.status()).put("pages", message.pages()).put("recorded_once", message.recordedOnce());
     }
 
     /** The fields {@code notifier} in a fleet, and {@code waiting} unless another agent notifies. */

@@ -1150,6 +1150,9 @@ components:
               detail: {type: string, description: "The resolution, or as in `events`."}
               reason: {type: string, description: As in `events`.}
               explanation: {type: string, description: As in `events`.}
+              status: {type: string, description: As in `events`.}
+              pages: {type: boolean, description: As in `events`.}
+              recorded_once: {type: boolean, description: As in `events`.}
               until: {type: string, format: date-time, description: The end of `down` and `unseen`.}
               ongoing: {type: boolean, description: "Of `down`, as in the list of outages."}
               down_seconds: {type: integer, description: "Of `down`, and of the `serving` that ends it."}
@@ -1172,6 +1175,9 @@ components:
               detail: {type: string, description: "The condition's member, the note, or the message's status with the end of its hold or its error. May be empty."}
               reason: {type: string, description: "Why the message was due or held, such as `page` or `absence-grace`. Left out by an older agent."}
               explanation: {type: string, description: The reason as a sentence.}
+              status: {type: string, description: "Of a message, such as `Firing (page)`."}
+              pages: {type: boolean, description: Whether a sent or failed message has the severity `page` or `critical`.}
+              recorded_once: {type: boolean, description: Whether a sent message also stands for the later ones of its severity.}
         waiting: {$ref: "#/components/schemas/Waiting"}
         notifier: {$ref: "#/components/schemas/Notifier"}
         durations:

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.activity;
 
+import java.util.Set;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param detail the condition's member, the message's status or the note; may be empty. For a held or failed message it is never a bare
  *     status, which an earlier release would take for the record of a delivery
  * @param reason the key of a message's reason, or null. Earlier releases drop it, so it has no part in {@link #OLDEST_FIRST}
+ * @param message null unless the entry is about a message. Where an earlier release has dropped it, it is read from the texts
  */
 public record IncidentEvent(
         String incident,
@@ -26,7 +28,8 @@ public record IncidentEvent(
         String detail,
 
         @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-        String reason) {
+        String reason,
+ @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable MessageStatus message) {
 
     public static final String ENDED = "ended";
     public static final String NOTIFIED = "notified";
@@ -36,6 +39,8 @@ public record IncidentEvent(
     public static final String UNACKNOWLEDGED = "unacknowledged";
     public static final String ACKNOWLEDGEMENT_EXPIRED = "acknowledgement-expired";
 
+    public static final Set<String> MESSAGE_KINDS = Set.of(NOTIFIED, HELD, FAILED);
+
     static final Comparator<IncidentEvent> OLDEST_FIRST = Comparator.comparing(IncidentEvent::at)
             .thenComparing(IncidentEvent::kind)
             .thenComparing(IncidentEvent::subject)
@@ -44,9 +49,12 @@ public record IncidentEvent(
     /** JSON has milliseconds, and a copy from another agent must be equal. */
     public IncidentEvent {
         at = at.truncatedTo(ChronoUnit.MILLIS);
+        if (message == null && MESSAGE_KINDS.contains(kind)) {
+            message = MessageStatus.fromText(subject, detail);
+        }
     }
 
     public IncidentEvent(String incident, Instant at, String kind, String subject, String detail) {
-        this(incident, at, kind, subject, detail, null);
+        this(incident, at, kind, subject, detail, null, null);
     }
 }

@@ -7,15 +7,6 @@ const SENT = 'notified';
 const HELD = 'notification-held';
 const FAILED = 'notification-failed';
 
-/** A stored event has its message's severity only in the status that begins its detail. */
-const PAGE_STATUS = /^\w+ \((page|critical)\)$/;
-
-/** The kinds of receivers whose messages may be recorded only once for each status. */
-const RECORDED_ONCE = /\((alertmanager|webhook)\b/;
-
-/** The detail without its error or the end of its hold. @param {IncidentEvent} event */
-export const statusOf = ({ detail = '' }) => detail.split(/[,:]/)[0];
-
 /** Nothing if the status already says it. @param {{reason?: string, explanation?: string}} entry */
 export const reasonText = ({ reason, explanation }) => (reason === 'page' || reason === 'resolved' ? undefined : (explanation ?? reason));
 
@@ -29,18 +20,15 @@ export const isFinalHold = (event, events) => event.kind === HELD && after(event
 /** The receivers that have a failed page which no sent page follows. @param {IncidentEvent[]} events */
 export function receiversWithFailedPage(events) {
   const failures = events
-    .filter((event) => event.kind === FAILED && isPage(event))
-    .filter((failed) => !after(failed, events).some((event) => event.kind === SENT && isPage(event)))
+    .filter((event) => event.kind === FAILED && event.pages)
+    .filter((failed) => !after(failed, events).some((event) => event.kind === SENT && event.pages))
     .filter((failed) => !mayLackRecordOfRetry(failed, events));
   return [...new Set(failures.map(({ subject = '' }) => subject))];
 }
 
 /** @param {IncidentEvent} failed @param {IncidentEvent[]} events */
 const mayLackRecordOfRetry = (failed, events) =>
-  RECORDED_ONCE.test(failed.subject ?? '') && ofSameReceiver(failed, events).some((event) => event.kind === SENT && statusOf(event) === statusOf(failed));
-
-/** @param {IncidentEvent} event */
-const isPage = (event) => PAGE_STATUS.test(statusOf(event));
+  ofSameReceiver(failed, events).some((event) => event.kind === SENT && event.recorded_once && event.status === failed.status);
 
 /** @param {IncidentEvent} event @param {IncidentEvent[]} events oldest first */
 const after = (event, events) => ofSameReceiver(event, events.slice(events.indexOf(event) + 1));

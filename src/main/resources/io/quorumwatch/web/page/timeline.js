@@ -5,7 +5,7 @@
 import { html, nothing } from './lit-html.js';
 import { byAuthor } from './acknowledgement.js';
 import { groupBy, names, seconds } from './format.js';
-import { isFinalHold, isSupersededHold, reasonText, statusOf } from './message-outcomes.js';
+import { isFinalHold, isSupersededHold, reasonText } from './message-outcomes.js';
 import { downtimeNotes } from './outages.js';
 import { time } from './widgets.js';
 
@@ -30,7 +30,7 @@ const ROWS = {
     detail === 'removed' ? { tone: 'info', title: 'Incident closed: the cluster was removed' } : { tone: 'good', title: 'Incident resolved' },
   notified: ({ subject, detail }) => ({ tone: 'info', title: `Notified ${subject}`, note: detail }),
   'notification-held': ({ subject, detail }) => ({ tone: 'unknown', title: `Held for ${subject}`, note: detail }),
-  'notification-unsent': (event) => ({ tone: 'unknown', title: `Held for ${event.subject}`, note: `${statusOf(event)}, not sent by this agent` }),
+  'notification-unsent': (event) => ({ tone: 'unknown', title: `Held for ${event.subject}`, note: `${event.status}, not sent by this agent` }),
   'notification-failed': ({ subject, detail }) => ({ tone: 'bad', title: `Could not notify ${subject}`, note: detail }),
   acknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledged', subject), note: detail }),
   unacknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledgement undone', subject), note: detail }),

@@ -159,6 +159,9 @@ export interface IncidentEvent {
   detail?: string;
   reason?: string;
   explanation?: string;
+  status?: string;
+  pages?: boolean;
+  recorded_once?: boolean;
 }
 
 export interface TimelineEvent extends IncidentEvent, Downtime {}
