@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 final class HttpAddress {
 
     private static final String ALLOWED = "a URL such as http://HOST:PORT/PATH or https://HOST/PATH";
-    private static final Pattern CREDENTIALS = Pattern.compile("^([^/?#]*//)?[^/?#]*@.*");
     private static final Pattern WITHOUT_PORT = Pattern.compile("(\\[[0-9A-Fa-f:.]+]|[A-Za-z0-9._-]+)(/[^\\s@]*)?");
 
     private HttpAddress() {}
@@ -23,7 +22,7 @@ final class HttpAddress {
         if (text == null) {
             return null;
         }
-        if (CREDENTIALS.matcher(text).matches()) {
+        if (UrlHost.hasCredentials(text)) {
             setting.refuse(
                     "URL contains credentials", "a URL without user:password@ (for members, use basic-auth)", null);
             return null;
@@ -66,7 +65,7 @@ final class HttpAddress {
     /** Returns the URL with the default path filled in, or null if {@link #read} would reject it. */
     static @Nullable URI parseValid(String text, String path) {
         URI url = parse(text);
-        if (url == null || CREDENTIALS.matcher(text).matches() || wrong(url) != null) {
+        if (url == null || UrlHost.hasCredentials(text) || wrong(url) != null) {
             return null;
         }
         return url.getRawPath().isEmpty() ? UrlHost.withPath(url, path) : url;

@@ -21,7 +21,14 @@ public final class UrlHost {
     private static final Pattern HOST_AND_PORT =
             Pattern.compile("(?:\\[[0-9A-Fa-f:.]+]|[\\w.-]+):(?<port>\\d{1,5})(?:[/?]\\S*)?");
 
+    private static final Pattern CREDENTIALS = Pattern.compile("^([^/?#]*//)?[^/?#]*@.*");
+
     private UrlHost() {}
+
+    /** Whether the text has a user or a password before its host, with or without a scheme. */
+    public static boolean hasCredentials(String text) {
+        return CREDENTIALS.matcher(text).matches();
+    }
 
     /** Returns the host, with brackets if it is an IPv6 address; null if the URL has no valid host. */
     public static @Nullable String host(URI url) {

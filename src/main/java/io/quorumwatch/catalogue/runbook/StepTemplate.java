@@ -30,6 +30,9 @@ public final class StepTemplate {
     static final Pattern PLACEHOLDER =
             Pattern.compile("\\{(?<![$%{]\\{)((?:log|metric|term):[^}]+|[a-z][a-z0-9_.-]*)}");
 
+    /** One placeholder, which leaves out a host that adds nothing to the member's name. */
+    static final String MEMBER_ON_HOST = "{member} on {host}";
+
     private static final Set<String> VALUES =
             Set.of("member", "host", "url", "cluster", "profile", "leader-name", "threshold");
     private static final Set<String> CLAUSES =
@@ -101,7 +104,7 @@ public final class StepTemplate {
             return template;
         }
         String text = ASIDE.matcher(
-                        commands.onHost().isEmpty() ? template.replace("{member} on {host}", "{member}") : template)
+                        commands.onHost().isEmpty() ? template.replace(MEMBER_ON_HOST, "{member}") : template)
                 .replaceAll(aside -> clause(aside.group(1)) == null && value(key, aside.group(1)) == null
                         ? ""
                         : Matcher.quoteReplacement(aside.group()));

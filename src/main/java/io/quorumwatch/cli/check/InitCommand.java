@@ -203,6 +203,11 @@ public final class InitCommand implements Callable<Integer> {
         List<String> separate = urls.stream()
                 .flatMap(list -> Stream.of(list.split(",(?=https?://|\\[|[\\w.-]+:\\d)", -1)))
                 .toList();
+        if (separate.stream().anyMatch(UrlHost::hasCredentials)) {
+            throw CommandFailure.usage(new ConfigProblem(
+                            "URL", 0, "", "URL contains credentials", "a URL without user:password@ (use --username and --password-file)", null)
+                    .oneLine());
+        }
         try {
             List<MemberConfig> members = ConfigLoader.parse(
                             config.draft(separate, grpcPort), Path.of("init"), config.vocabulary())
@@ -233,7 +238,7 @@ public final class InitCommand implements Callable<Integer> {
             case "basic-auth" -> "--username";
             default -> "--" + key;
         };
-        String allowed = problem.allowed().replace("for members, use basic-auth", "use --username and --password-file");
+        String allowed = problem.allowed();
         if (key.equals("tls")) {
             allowed += ", or --grpc-port";
         }

@@ -145,17 +145,29 @@ public final class CauseGuide {
             parts.add((remedy.destructive() ? "destructive, so only if " : "if ") + String.join(" and ", cases));
         }
         if (!remedy.unless().isEmpty()) {
-            parts.add("unless "
-                    + remedy.unless().stream()
-                            .map(CauseGuide::describe)
-                            .collect(Collectors.joining(" or "))
-                            .replace("` is active or `", "` or `"));
+            parts.add("unless " + describeAny(remedy.unless()));
         }
         if (oneOfSeveral && !remedy.isConditional()) {
             parts.add(parts.isEmpty() ? "otherwise" : "in any other case");
         }
         String label = String.join(", ", parts);
         return label.isEmpty() ? "" : "*" + Character.toUpperCase(label.charAt(0)) + label.substring(1) + ":* ";
+    }
+
+    /** Consecutive conditions share one verb. */
+    private static String describeAny(List<String> preconditions) {
+        List<String> parts = new ArrayList<>();
+        for (int i = 0; i < preconditions.size(); i++) {
+            String each = preconditions.get(i);
+            boolean sharesVerb = isCondition(each) && i + 1 < preconditions.size() && isCondition(preconditions.get(i + 1));
+            parts.add(sharesVerb ? "`" + each + "`" : describe(each));
+        }
+        return String.join(" or ", parts);
+    }
+
+    private static boolean isCondition(String precondition) {
+        return !precondition.equals(Remedy.HEALTHY_MAJORITY)
+                && Stream.of("detail.", "member.", "role=").noneMatch(precondition::startsWith);
     }
 
     private static String describe(String precondition) {
