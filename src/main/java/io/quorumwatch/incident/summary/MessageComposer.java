@@ -103,7 +103,7 @@ public final class MessageComposer {
         if (!standsAlone) {
             // Any fact but the start of the outage can say why a more severe alert cannot wait.
             facts.removeIf(fact -> earlier.facts().contains(fact)
-                    && (rise > 0 ? fact.equals(outageStart()) : !isAlwaysRepeated(fact, message.title())));
+                    && (rise > 0 ? fact.equals(outageStart()) : !isAlwaysRepeated(fact)));
             boolean sameOutages =
                     before.durations().outages() == summary.durations().outages();
             facts.removeIf(fact -> sameOutages && fact.equals(pastOutage()));
@@ -117,11 +117,14 @@ public final class MessageComposer {
         return new Message(message.title(), facts, message.step(), message.details());
     }
 
-    private boolean isAlwaysRepeated(String fact, String title) {
+    private boolean isAlwaysRepeated(String fact) {
+        Set<String> inTitle = isFaultInTitle()
+                ? withMainFault(absencesInTitle()).named().collect(Collectors.toSet())
+                : Set.of();
         boolean keepsFaults = summary.dataConditions().findAny().isPresent() || !isFaultInTitle();
         return (keepsFaults && essentialFacts(otherFaults(MAX_OTHER_FAULTS)).contains(fact))
                 || faults.absentVoters().stream()
-                        .anyMatch(voter -> Prose.mentions(fact, voter) && !Prose.mentions(title, voter));
+                        .anyMatch(voter -> !inTitle.contains(voter) && Prose.mentions(fact, voter));
     }
 
     /** The members or links that the title's fault is about. */
@@ -162,13 +165,12 @@ public final class MessageComposer {
 
     /** The main fault, and the absent voters that the title adds to it. */
     private String headline() {
-        return withMainFault(absencesInTitle());
+        return withMainFault(absencesInTitle()).text();
     }
 
-    private String withMainFault(List<Clause> added) {
+    private Clause withMainFault(List<Clause> added) {
         return Clause.join(
-                        Stream.concat(Stream.of(faults.main()), added.stream()).toList())
-                .text();
+                        Stream.concat(Stream.of(faults.main()), added.stream()).toList());
     }
 
     /** The reader may have known of a crash loop for long, and would take the title of its outage for the same news. */
@@ -177,7 +179,7 @@ public final class MessageComposer {
             return List.of();
         }
         List<Clause> absences = faults.absencesBeyond(List.of(faults.main()));
-        return fits(title(state(), withMainFault(absences))) ? absences : List.of();
+        return fits(title(state(), withMainFault(absences).text())) ? absences : List.of();
     }
 
     private List<Clause> otherFaults(int limit) {
