@@ -26,7 +26,6 @@ final class MemberHosts {
             String host = address == null ? null : UrlHost.host(address);
             if (host != null
                     && Prose.mentions(step, member.name())
-                    && !Prose.mentions(step, member.name() + " on")
                     && !Prose.mentions(step, host)
                     && !host.startsWith(member.name() + ".")) {
                 namesByHost.computeIfAbsent(host, first -> new ArrayList<>()).add(member.name());
