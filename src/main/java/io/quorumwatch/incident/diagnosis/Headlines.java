@@ -130,6 +130,7 @@ public final class Headlines {
         return template.replace("{is}", plural ? "are" : "is")
                 .replace("{are}", "are")
                 .replace("{has}", plural ? "have" : "has")
+                .replace("{have}", plural ? "have" : "has")
                 .replace("{cannot}", "cannot");
     }
 
@@ -137,6 +138,7 @@ public final class Headlines {
         return template.replace("{is}", plural ? "were" : "was")
                 .replace("{are}", "were")
                 .replace("{has} ", "")
+                .replace("{have}", "had")
                 .replace("{cannot}", "could not");
     }
 

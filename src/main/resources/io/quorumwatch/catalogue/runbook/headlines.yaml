@@ -1,6 +1,6 @@
 # How a message states the causes that several profiles share. A runbook adds its own under `headlines`.
 #
-# {subjects} are its members or links; KEY.cluster applies when it has none. {is}, {are}, {cannot} and the auxiliary {has} change to the
+# {subjects} are its members or links; KEY.cluster applies when it has none. {is}, {are}, {cannot}, {have} and the auxiliary {has} change to the
 # past tense when the fault has ended. {detail.NAME} is a value of the evidence. KEY.SIGNAL applies while the member reports that signal,
 # and can quote its value as {SIGNAL}.
 

@@ -181,5 +181,5 @@ headlines:
   # Of several signals, the first in alphabetical order applies.
   message-invalid.absent-chain: chain {chain-id} {has} executed a message from chain {absent-chain}, which parameters.chains lacks
   message-invalid.chain-id: chain {chain-id} {has} executed an invalid cross-chain message
-  chain-stalled.chain-id: "{subjects} {has} no recent block of chain {chain-id}"
+  chain-stalled.chain-id: "{subjects} {have} no recent block of chain {chain-id}"
   endpoint-inconsistent: "{subjects} {is} returning outdated blocks"
