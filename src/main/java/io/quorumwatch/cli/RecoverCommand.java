@@ -85,11 +85,11 @@ final class RecoverCommand implements Callable<Integer> {
             return new Complaints(console).say(String.valueOf(failure.getMessage()), NO_PLAN);
         }
         JsonNode plan = reply.body();
-        if (reply.status() == 400 || reply.error().matches("unknown (cluster|member);.*")) {
+        if (reply.status() == 400 || reply.status() == 404) {
             throw CommandFailure.usage(cluster + ": " + reply.error());
         }
         if (reply.status() != 200 || !plan.path("refused").isBoolean()) {
-            return new Complaints(console).say(reply.error() + ". Plans need an agent of 0.7.0 or later", NO_PLAN);
+            return new Complaints(console).say(reply.error(), NO_PLAN);
         }
         if (format.isJson()) {
             console.out().println(plan.toString());

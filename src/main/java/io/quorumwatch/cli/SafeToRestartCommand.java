@@ -168,12 +168,9 @@ final class SafeToRestartCommand implements Callable<Integer> {
                 + (release && !force ? "?holder=" + AgentAddress.encode(holder) : "");
         AgentAddress.Reply reply = agent.write(method, path, body, token.read(), WRITE_TIMEOUT);
         if (reply.status() / 100 == 4 && !(release && reply.status() == 409)) {
-            // Waiting does not help with any of these. An older agent rejects the route in one of several ways.
-            boolean understood = reply.status() == 400
-                    || reply.status() == 409
-                    || reply.error().startsWith("unknown ");
-            throw CommandFailure.usage(cluster + " " + member + ": " + reply.error()
-                    + (understood ? "" : ". Reservations need the write token and an agent that supports them"));
+            // Waiting does not help with any of these.
+            boolean denied = reply.status() == 401 || reply.status() == 403;
+            throw CommandFailure.usage(cluster + " " + member + ": " + reply.error() + (denied ? ". Reservations need the write token" : ""));
         }
         return reply;
     }
