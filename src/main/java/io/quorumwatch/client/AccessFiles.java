@@ -1,5 +1,6 @@
 package io.quorumwatch.client;
 
+import java.io.IOException;
 import io.quorumwatch.config.ClientOptions.Authorization;
 import io.quorumwatch.config.ClientOptions.Header;
 import io.quorumwatch.config.ClientOptions.Proxy;
@@ -117,7 +118,12 @@ public record AccessFiles(FileSystem files, Duration handshakeTimeout) {
         }
         Path file = ((Secret.InFile) secret).file();
         return read(file).compose(content -> {
-            String value = SecretText.of(content.getBytes());
+            String value;
+            try {
+                value = SecretText.of(content.getBytes());
+            } catch (IOException invalid) {
+                return Future.failedFuture(new AccessUnreadable(file + " is not UTF-8"));
+            }
             if (value.isEmpty()) {
                 return Future.failedFuture(new AccessUnreadable(file + " is empty"));
             }

@@ -32,23 +32,13 @@ final class ConfigFile {
     }
 
     private static String decode(byte[] bytes, Problems problems) throws InvalidConfigException {
-        CharBuffer text = CharBuffer.allocate(bytes.length);
-        boolean invalid = charset(bytes)
-                .newDecoder()
-                .decode(ByteBuffer.wrap(bytes), text, true)
-                .isError();
-        String decoded = text.flip().toString();
-        if (invalid) {
-            problems.add(decoded.split("\r\n|\r|\n", -1).length, "", "invalid encoding", "UTF-8 text", null);
+        try {
+            return FileText.decode(bytes);
+        } catch (IOException invalid) {
+            String valid = new String(bytes, StandardCharsets.UTF_8).split("\uFFFD", 2)[0];
+            problems.add(valid.split("\R", -1).length, "", "invalid encoding", "UTF-8 text", null);
             throw problems.toException();
         }
-        return decoded;
-    }
-
-    /** YAML is in UTF-8, or in UTF-16 with the mark that says so, as PowerShell redirects text to a file. */
-    static Charset charset(byte[] bytes) {
-        int mark = bytes.length < 2 ? 0 : (bytes[0] & 0xff) << 8 | (bytes[1] & 0xff);
-        return mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8;
     }
 
     /** The top-level keys of the text; none when every line is a comment. */

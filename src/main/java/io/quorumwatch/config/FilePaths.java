@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import java.nio.charset.CharacterCodingException;
 import io.quorumwatch.internal.Unicode;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -127,6 +128,8 @@ final class FilePaths {
                 return "only whitespace in";
             }
             return SecretText.isOneLine(secret) ? null : "line break or control character in";
+        } catch (CharacterCodingException invalid) {
+            return "invalid UTF-8 in";
         } catch (IOException unreadable) {
             return "cannot read";
         }

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import java.io.IOException;
 import java.util.regex.Pattern;
 
 /** What stands in a file with a secret. */
@@ -11,8 +12,8 @@ public final class SecretText {
     private SecretText() {}
 
     /** The secret, without the space around it that editors leave. */
-    public static String of(byte[] content) {
-        return strip(new String(content, ConfigFile.charset(content)));
+    public static String of(byte[] content) throws IOException {
+        return strip(FileText.decode(content));
     }
 
     /** Also removes a byte order mark, and the no-break and zero-width spaces that a copy from a web page can bring. */

@@ -66,11 +66,8 @@ final class TemplateReader {
         try {
             byte[] content = FilePaths.content(path);
             if (content.length <= MAX_BYTES) {
-                String text = StandardCharsets.UTF_8
-                        .newDecoder()
-                        .decode(ByteBuffer.wrap(content))
-                        .toString();
-                return text.replaceFirst("^\uFEFF", "").replaceAll("\r\n?", "\n");
+                String text = FileText.decode(content);
+                return text.replaceAll("\r\n?", "\n");
             }
             setting.refuse(name + " is too large", "at most 64 KiB", null);
         } catch (CharacterCodingException e) {

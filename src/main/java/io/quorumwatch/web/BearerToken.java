@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import java.io.IOException;
 import io.quorumwatch.config.SecretText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,7 +26,13 @@ public final class BearerToken {
                 .compose(props -> props.size() > MAX_FILE_BYTES
                         ? Future.failedFuture("too large")
                         : vertx.fileSystem().readFile(file.toString()))
-                .map(content -> same(token, SecretText.of(content.getBytes())));
+                .compose(content -> {
+                    try {
+                        return Future.succeededFuture(same(token, SecretText.of(content.getBytes())));
+                    } catch (IOException invalid) {
+                        return Future.failedFuture(invalid);
+                    }
+                });
     }
 
     /** The token of an {@code Authorization} header; null when it has none. */

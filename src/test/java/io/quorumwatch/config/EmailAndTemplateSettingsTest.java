@@ -87,13 +87,15 @@ class EmailAndTemplateSettingsTest {
     }
 
     @Test
-    void aTemplateFromWindowsIsTheSameUnlessItIsNotUtf8() throws IOException, InvalidConfigException {
+    void aTemplateFromWindowsIsTheSameUnlessItIsNotUnicode() throws IOException, InvalidConfigException {
         Path file = Files.writeString(directory.resolve("body.mustache"), "{\n\"a\": \"{{title}}\"}\n");
         List<ReceiverConfig> expected = parse(OWN);
 
         Files.writeString(file, "\uFEFF{\r\n\"a\": \"{{title}}\"}\r\n");
         assertThat(parse(OWN)).isEqualTo(expected).asString().doesNotContain("s3cr3t");
-        Files.writeString(file, "{}", StandardCharsets.UTF_16);
+        Files.writeString(file, "{\r\n\"a\": \"{{title}}\"}\r\n", StandardCharsets.UTF_16);
+        assertThat(parse(OWN)).isEqualTo(expected);
+        Files.writeString(file, "{\"a\": \"é\"}", StandardCharsets.ISO_8859_1);
         assertThatThrownBy(() -> parse(OWN)).hasMessageContaining("is not UTF-8");
     }
 

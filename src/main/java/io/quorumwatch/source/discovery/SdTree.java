@@ -1,5 +1,6 @@
 package io.quorumwatch.source.discovery;
 
+import io.quorumwatch.config.FileText;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -74,16 +75,12 @@ final class SdTree {
         limits.setCodePointLimit(MOST_CHARACTERS);
         limits.setNestingDepthLimit(DEEPEST);
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(content))
-                    .toString();
-            Node root = BoundedParser.compose(text, limits);
+            Node root = BoundedParser.compose(FileText.decode(content), limits);
             if (root == null) {
                 throw broken("empty file; use [] for no targets");
             }
             return new SdTree().converted(root, 0);
-        } catch (CharacterCodingException notText) {
+        } catch (IOException notText) {
             throw broken("invalid UTF-8");
         } catch (BoundedParser.Excess tooMuch) {
             throw new UnusableException(DiscoveryFailure.TOO_LARGE, String.valueOf(tooMuch.getMessage()));
