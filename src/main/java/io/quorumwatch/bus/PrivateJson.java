@@ -1,5 +1,6 @@
 package io.quorumwatch.bus;
 
+import java.util.TreeMap;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -52,6 +53,15 @@ public final class PrivateJson {
     /** Decodes an object, or throws a {@link DecodeException}. */
     public static JsonObject object(Buffer text) {
         return asObject(reading(() -> MAPPER.readValue(text.getBytes(), Map.class)));
+    }
+
+    /** Decodes an object for code that uses no Vert.x type, or throws an {@link IllegalArgumentException}. */
+    public static Map<String, Object> sortedMap(String text) {
+        try {
+            return new TreeMap<>(object(text).getMap());
+        } catch (DecodeException notAnObject) {
+            throw new IllegalArgumentException("no JSON object", notAnObject);
+        }
     }
 
     /** Decodes an array, or throws a {@link DecodeException}. */

@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -73,7 +73,7 @@ final class Heartbeat {
 
     /** Calls the URL once. */
     static Future<Void> call(Transport transport, HeartbeatConfig config, String agent, Instant now) {
-        String body = JsonText.of(
+        String body = PrivateJson.encode(
                 new TreeMap<>(Map.of("kind", NAME, "agent", agent, "at", String.valueOf(JsonForm.time(now)))));
         return transport
                 .resolve(ReceiverFactory.heartbeat(config))

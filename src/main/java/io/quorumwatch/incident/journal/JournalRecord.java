@@ -2,7 +2,7 @@ package io.quorumwatch.incident.journal;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.internal.disk.FormatVersion;
 import java.time.DateTimeException;
@@ -42,7 +42,7 @@ final class JournalRecord {
     private JournalRecord() {}
 
     static String of(Incident incident) {
-        return JsonText.of(JsonForm.of(incident));
+        return PrivateJson.encode(JsonForm.of(incident));
     }
 
     static String of(ClusterMemory memory) {
@@ -77,7 +77,7 @@ final class JournalRecord {
         SortedMap<String, Object> json = new TreeMap<>(fields);
         json.put("kind", kind);
         json.put("at", String.valueOf(JsonForm.time(at)));
-        return JsonText.of(json);
+        return PrivateJson.encode(json);
     }
 
     /**
@@ -117,7 +117,7 @@ final class JournalRecord {
     /** With which hash the file before this one ended, by the first record of this one. */
     static String previousOf(String first) {
         try {
-            return text(JsonText.read(first), "previous");
+            return text(PrivateJson.sortedMap(first), "previous");
         } catch (IllegalArgumentException isNoFirstRecord) {
             return JournalLine.BEGINNING;
         }

@@ -2,7 +2,7 @@ package io.quorumwatch.incident.journal;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.internal.disk.FormatVersion;
@@ -50,7 +50,7 @@ final class Recollection {
     /** Takes in one record. One that is not understood is left out: an agent of another version may have written it. */
     void recall(String record) {
         try {
-            Map<String, Object> json = JsonText.read(versioned ? record : redactCommands(record));
+            Map<String, Object> json = PrivateJson.sortedMap(versioned ? record : redactCommands(record));
             switch (JournalRecord.text(json, "kind")) {
                 case JournalRecord.INCIDENT -> hear(JsonForm.read(Incident.class, json));
                 case JournalRecord.STANDING -> hear(JournalRecord.memory(json));

@@ -3,7 +3,7 @@ package io.quorumwatch.notify.alertmanager;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Instants;
@@ -71,7 +71,7 @@ public final class AlertmanagerIntegration implements Integration {
         if (link != null) {
             json.put("generatorURL", link);
         }
-        return JsonText.of(json);
+        return PrivateJson.encode(json);
     }
 
     /** Returns the end of a firing alert that is sent at this time. */

@@ -1,6 +1,6 @@
 package io.quorumwatch.notify.message;
 
-import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.ClusterContext;
@@ -42,7 +42,7 @@ public final class SlackIntegration implements MessageIntegration {
         addSection(blocks, "Next: ", message.step());
         addSection(blocks, "", message.details());
         blocks.add(Map.of("type", "context", "elements", footer(text)));
-        return JsonText.of(Map.of(
+        return PrivateJson.encode(Map.of(
                 "text",
                 escape(PlainText.fit(text.headline(), MAX_PREVIEW)),
                 "mrkdwn",

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.JsonText;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
@@ -35,7 +35,7 @@ public final class WebhookIntegration implements MessageIntegration {
                         .filter(IncidentCondition::unplanned)
                         .findFirst()
                         .orElse(null)));
-        return JsonText.of(json);
+        return PrivateJson.encode(json);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.quorumwatch.notify.pagerduty;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
-import io.quorumwatch.bus.JsonText;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.Alert;
@@ -35,7 +34,7 @@ public final class PagerDutyIntegration implements Integration {
     public String render(Alert alert, Occasion occasion, ClusterContext context, Instant now) {
         Incident incident = alert.content();
         if (incident.resolved()) {
-            return JsonText.of(Map.of("event_action", "resolve", "dedup_key", AlertText.dedupKey(alert)));
+            return PrivateJson.encode(Map.of("event_action", "resolve", "dedup_key", AlertText.dedupKey(alert)));
         }
         Map<String, String> text = AlertText.annotations(alert, context);
         Map<String, Object> details = new TreeMap<>(Map.of("labels", alert.allLabels()));
@@ -54,7 +53,7 @@ public final class PagerDutyIntegration implements Integration {
                 "severity", severity == Severity.PAGE ? "error" : severity.word(),
                 "timestamp", String.valueOf(JsonForm.time(incident.openedAt())),
                 "custom_details", details);
-        return JsonText.of(Map.of(
+        return PrivateJson.encode(Map.of(
                 "event_action", "trigger", "dedup_key", AlertText.dedupKey(alert), "payload", payload, "links", links));
     }
 
