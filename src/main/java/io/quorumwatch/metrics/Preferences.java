@@ -3,7 +3,12 @@ package io.quorumwatch.metrics;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Reads headers with q-values: {@code Accept}, {@code Accept-Encoding}. Damaged entries are passed over, never an error. */
+/**
+ * Reads headers with q-values: {@code Accept}, {@code Accept-Encoding}. Damaged entries are passed over, never an error.
+ *
+ * <p>Prometheus's negotiation needs this parser: Vert.x Web does not parse {@code Accept-Encoding}, and the Prometheus client ignores
+ * q-values and versions.
+ */
 final class Preferences {
 
     private Preferences() {}

@@ -7,6 +7,9 @@ import java.util.zip.Inflater;
 /**
  * Unpacks gzip data as it arrives, in bounded memory: whatever a few bytes blow up to, the taker sees it in pieces of a few
  * kilobytes and may stop after each. Checksums and lengths are verified. Several members in a row count as one text.
+ *
+ * <p>It parses the framing itself to keep that limit on an event loop. {@code GZIPInputStream} blocks for its input, and Netty's decoder
+ * neither stops within an input buffer nor reports a truncated body.
  */
 public final class Gunzip implements AutoCloseable {
 
