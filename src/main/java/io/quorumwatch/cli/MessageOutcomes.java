@@ -1,16 +1,14 @@
 package io.quorumwatch.cli;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorumwatch.incident.activity.MessageStatus;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.incident.activity.IncidentEvent;
+import io.quorumwatch.incident.activity.MessageStatus;
 import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.NewsRow;
 import io.quorumwatch.notify.Reason;
 import java.util.List;
-import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Reads from an incident's events what became of its messages. The web UI has the same rules in {@code message-outcomes.js}. */
@@ -19,7 +17,8 @@ record MessageOutcomes(List<JsonNode> entries) {
     /** Returns the incident's sent, held and failed messages, oldest first. */
     static MessageOutcomes of(JsonNode incident) {
         return new MessageOutcomes(JsonStreams.values(incident.path("events"))
-                .filter(event -> IncidentEvent.MESSAGE_KINDS.contains(event.path("kind").asText()))
+                .filter(event ->
+                        IncidentEvent.MESSAGE_KINDS.contains(event.path("kind").asText()))
                 .map(MessageOutcomes::withStatus)
                 .toList());
     }
@@ -29,7 +28,8 @@ record MessageOutcomes(List<JsonNode> entries) {
         if (entry.has("status")) {
             return entry;
         }
-        MessageStatus message = MessageStatus.fromText(receiver(entry), entry.path("detail").asText());
+        MessageStatus message =
+                MessageStatus.fromText(receiver(entry), entry.path("detail").asText());
         return entry.<ObjectNode>deepCopy()
                 .put("status", message.status())
                 .put("pages", message.pages())
@@ -71,7 +71,9 @@ record MessageOutcomes(List<JsonNode> entries) {
 
     private boolean mayLackRecordOfRetry(JsonNode failed) {
         return ofSameReceiver(failed)
-                        .anyMatch(each -> isSent(each) && each.path("recorded_once").asBoolean() && status(each).equals(status(failed)));
+                .anyMatch(each -> isSent(each)
+                        && each.path("recorded_once").asBoolean()
+                        && status(each).equals(status(failed)));
     }
 
     private Stream<JsonNode> after(JsonNode entry) {

@@ -170,7 +170,8 @@ final class SafeToRestartCommand implements Callable<Integer> {
         if (reply.status() / 100 == 4 && !(release && reply.status() == 409)) {
             // Waiting does not help with any of these.
             boolean denied = reply.status() == 401 || reply.status() == 403;
-            throw CommandFailure.usage(cluster + " " + member + ": " + reply.error() + (denied ? ". Reservations need the write token" : ""));
+            throw CommandFailure.usage(cluster + " " + member + ": " + reply.error()
+                    + (denied ? ". Reservations need the write token" : ""));
         }
         return reply;
     }

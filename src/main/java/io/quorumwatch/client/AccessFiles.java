@@ -1,6 +1,5 @@
 package io.quorumwatch.client;
 
-import java.io.IOException;
 import io.quorumwatch.config.ClientOptions.Authorization;
 import io.quorumwatch.config.ClientOptions.Header;
 import io.quorumwatch.config.ClientOptions.Proxy;
@@ -17,6 +16,7 @@ import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.ProxyType;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;

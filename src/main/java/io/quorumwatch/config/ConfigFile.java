@@ -2,9 +2,6 @@ package io.quorumwatch.config;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,7 +33,7 @@ final class ConfigFile {
             return FileText.decode(bytes);
         } catch (IOException invalid) {
             String valid = new String(bytes, StandardCharsets.UTF_8).split("\uFFFD", 2)[0];
-            problems.add(valid.split("\R", -1).length, "", "invalid encoding", "UTF-8 text", null);
+            problems.add(valid.split("\\R", -1).length, "", "invalid encoding", "UTF-8 text", null);
             throw problems.toException();
         }
     }

@@ -1,8 +1,8 @@
 package io.quorumwatch.config;
 
-import java.nio.charset.CharacterCodingException;
 import io.quorumwatch.internal.Unicode;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
 import java.nio.file.Files;

@@ -1,9 +1,9 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.incident.activity.MessageStatus;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.activity.IncidentEvent;
+import io.quorumwatch.incident.activity.MessageStatus;
 import io.quorumwatch.notify.Integration.Occasion;
 import io.quorumwatch.notify.MessageEvent.Outcome;
 import java.time.Duration;
@@ -16,10 +16,22 @@ import org.jspecify.annotations.Nullable;
 public final class MessageRecorder {
 
     /** What identifies a message across its attempts, whatever changes in its text. */
-    record Message(String cluster, String incident, String status, @Nullable Severity severity, Reason reason, Duration waited) {
+    record Message(
+            String cluster,
+            String incident,
+            String status,
+            @Nullable Severity severity,
+            Reason reason,
+            Duration waited) {
 
         static Message of(Alert alert, Occasion occasion, Reason reason, Duration waited) {
-            return new Message(alert.cluster(), alert.content().id(), occasion.title(alert), alert.resolved() ? null : alert.severity(), reason, waited);
+            return new Message(
+                    alert.cluster(),
+                    alert.content().id(),
+                    occasion.title(alert),
+                    alert.resolved() ? null : alert.severity(),
+                    reason,
+                    waited);
         }
     }
 
@@ -71,7 +83,8 @@ public final class MessageRecorder {
         log(Outcome.FAILED, message, error);
         if (decisive && !message.reason().onlyRefreshes()) {
             MessageStatus status = new MessageStatus(message.status(), message.severity(), false);
-            addOnceForReason(message.cluster(), event(message, IncidentEvent.FAILED, message.status() + ": " + error, status));
+            addOnceForReason(
+                    message.cluster(), event(message, IncidentEvent.FAILED, message.status() + ": " + error, status));
         }
     }
 
@@ -89,7 +102,8 @@ public final class MessageRecorder {
                             IncidentEvent.HELD,
                             shared.nameOf(receiver),
                             detail,
-                            hold.reason().key(), new MessageStatus(hold.status(), null, false)));
+                            hold.reason().key(),
+                            new MessageStatus(hold.status(), null, false)));
         }
     }
 
@@ -126,7 +140,8 @@ public final class MessageRecorder {
                 kind,
                 shared.nameOf(receiver),
                 detail,
-                message.reason().key(), status);
+                message.reason().key(),
+                status);
     }
 
     private void addOnceForReason(String cluster, IncidentEvent event) {

@@ -91,7 +91,8 @@ final class AdviceComposer {
                 message.strip(),
                 stopsProcess ? warnings.all() : reason.isSafe() ? warnings.ofStart() : List.of(),
                 stopsProcess && warnings.causesOutage(),
-                RefusalEnd.nextStep(reason, situations), false);
+                RefusalEnd.nextStep(reason, situations),
+                false);
     }
 
     /** What an approved restart stops; empty if nothing that clients still use. */

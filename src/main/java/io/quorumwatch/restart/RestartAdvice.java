@@ -127,7 +127,9 @@ public record RestartAdvice(
                 blocking,
                 explanation,
                 warnings,
-                false, null, false);
+                false,
+                null,
+                false);
     }
 
     /**
@@ -183,7 +185,20 @@ public record RestartAdvice(
     }
 
     RestartAdvice endingByItself() {
-        return new RestartAdvice(safe, reason, voters, majority, remaining, failureTolerance, leads, blocking, explanation, warnings, causesOutage, nextStep, true);
+        return new RestartAdvice(
+                safe,
+                reason,
+                voters,
+                majority,
+                remaining,
+                failureTolerance,
+                leads,
+                blocking,
+                explanation,
+                warnings,
+                causesOutage,
+                nextStep,
+                true);
     }
 
     /** This advice, turned into a refusal by another caller's reservation. */

@@ -95,7 +95,8 @@ final class RestartCheck {
             return Optional.empty();
         }
         String explanation = text.onlyScanned(names(standIns.serving(), member -> true));
-        return Optional.of(composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), explanation).endingByItself());
+        return Optional.of(composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), explanation)
+                .endingByItself());
     }
 
     private RestartAdvice checkMember(Instant notBefore) {

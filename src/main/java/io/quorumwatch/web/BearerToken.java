@@ -1,9 +1,9 @@
 package io.quorumwatch.web;
 
-import java.io.IOException;
 import io.quorumwatch.config.SecretText;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.MessageDigest;

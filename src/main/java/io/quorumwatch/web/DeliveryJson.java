@@ -1,11 +1,11 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.incident.activity.MessageStatus;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.incident.activity.IncidentEvent;
+import io.quorumwatch.incident.activity.MessageStatus;
 import io.quorumwatch.incident.activity.WaitingMessage;
 import io.quorumwatch.maintenance.Window;
 import io.quorumwatch.notify.DeliveryReason;
@@ -27,7 +27,9 @@ final class DeliveryJson {
         MessageStatus message = event.message();
         return message == null
                 ? json
-                : json.put("status", message.status()).put("pages", message.pages()).put("recorded_once", message.recordedOnce());
+                : json.put("status", message.status())
+                        .put("pages", message.pages())
+                        .put("recorded_once", message.recordedOnce());
     }
 
     /** The fields {@code notifier} in a fleet, and {@code waiting} unless another agent notifies. */

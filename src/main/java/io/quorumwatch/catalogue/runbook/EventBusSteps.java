@@ -73,7 +73,9 @@ final class EventBusSteps {
             return PEERS;
         }
         return aspects.contains(Aspect.HOST)
-                        || remedy.template().replace(StepTemplate.MEMBER_ON_HOST, "").contains("{host}")
+                        || remedy.template()
+                                .replace(StepTemplate.MEMBER_ON_HOST, "")
+                                .contains("{host}")
                 ? LOG
                 : null;
     }

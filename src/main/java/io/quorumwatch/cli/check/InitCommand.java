@@ -205,7 +205,12 @@ public final class InitCommand implements Callable<Integer> {
                 .toList();
         if (separate.stream().anyMatch(UrlHost::hasCredentials)) {
             throw CommandFailure.usage(new ConfigProblem(
-                            "URL", 0, "", "URL contains credentials", "a URL without user:password@ (use --username and --password-file)", null)
+                            "URL",
+                            0,
+                            "",
+                            "URL contains credentials",
+                            "a URL without user:password@ (use --username and --password-file)",
+                            null)
                     .oneLine());
         }
         try {

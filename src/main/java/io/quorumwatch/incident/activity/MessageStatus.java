@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record MessageStatus(
         String status,
-        @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Severity severity,
+
+        @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+        Severity severity,
+
         boolean recordedOnce) {
 
     private static final Pattern RECORDED_ONCE = Pattern.compile("\\((alertmanager|webhook)\\b");
@@ -29,7 +32,8 @@ public record MessageStatus(
                 .filter(each -> status.endsWith(" (" + each.word() + ")"))
                 .findAny()
                 .orElse(null);
-        return new MessageStatus(status, severity, RECORDED_ONCE.matcher(receiver).find());
+        return new MessageStatus(
+                status, severity, RECORDED_ONCE.matcher(receiver).find());
     }
 
     public boolean pages() {

@@ -159,7 +159,8 @@ public final class CauseGuide {
         List<String> parts = new ArrayList<>();
         for (int i = 0; i < preconditions.size(); i++) {
             String each = preconditions.get(i);
-            boolean sharesVerb = isCondition(each) && i + 1 < preconditions.size() && isCondition(preconditions.get(i + 1));
+            boolean sharesVerb =
+                    isCondition(each) && i + 1 < preconditions.size() && isCondition(preconditions.get(i + 1));
             parts.add(sharesVerb ? "`" + each + "`" : describe(each));
         }
         return String.join(" or ", parts);

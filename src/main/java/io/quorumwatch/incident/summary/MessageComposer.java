@@ -118,9 +118,8 @@ public final class MessageComposer {
     }
 
     private boolean isAlwaysRepeated(String fact) {
-        Set<String> inTitle = isFaultInTitle()
-                ? withMainFault(absencesInTitle()).named().collect(Collectors.toSet())
-                : Set.of();
+        Set<String> inTitle =
+                isFaultInTitle() ? withMainFault(absencesInTitle()).named().collect(Collectors.toSet()) : Set.of();
         boolean keepsFaults = summary.dataConditions().findAny().isPresent() || !isFaultInTitle();
         return (keepsFaults && essentialFacts(otherFaults(MAX_OTHER_FAULTS)).contains(fact))
                 || faults.absentVoters().stream()
@@ -170,7 +169,7 @@ public final class MessageComposer {
 
     private Clause withMainFault(List<Clause> added) {
         return Clause.join(
-                        Stream.concat(Stream.of(faults.main()), added.stream()).toList());
+                Stream.concat(Stream.of(faults.main()), added.stream()).toList());
     }
 
     /** The reader may have known of a crash loop for long, and would take the title of its outage for the same news. */
