@@ -85,7 +85,7 @@ final class RecoverCommand implements Callable<Integer> {
             return new Complaints(console).say(String.valueOf(failure.getMessage()), NO_PLAN);
         }
         JsonNode plan = reply.body();
-        if (reply.status() == 400 || reply.status() == 404) {
+        if (reply.status() == 400 || reply.isUnknownName()) {
             throw CommandFailure.usage(cluster + ": " + reply.error());
         }
         if (reply.status() != 200 || !plan.path("refused").isBoolean()) {

@@ -61,6 +61,11 @@ public record Answer(
         return json(status, new TreeMap<>(Map.of("error", error, "remedy", remedy)), false);
     }
 
+    /** The refusal of a cluster or member that the agent does not have. */
+    static Answer unknown(String kind, String remedy) {
+        return json(404, new TreeMap<>(Map.of("error", "unknown " + kind, "remedy", remedy, "unknown", kind)), false);
+    }
+
     /** The refusal of a method. */
     public static Answer methodNotAllowed(String allowed) {
         Map<String, Object> json = new TreeMap<>(Map.of("error", "method not allowed", "remedy", "use " + allowed));

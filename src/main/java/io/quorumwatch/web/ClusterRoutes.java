@@ -44,7 +44,7 @@ final class ClusterRoutes implements RouteSet {
     }
 
     static Answer unknownCluster() {
-        return Answer.refusal(404, "unknown cluster", "GET /api/v1/clusters lists the watched clusters");
+        return Answer.unknown("cluster", "GET /api/v1/clusters lists the watched clusters");
     }
 
     private void respond(RoutingContext request, ClusterRequest.Part part) {

@@ -98,8 +98,7 @@ final class RecoveryRoute {
             if (!members.containsAll(declared.lost())
                     || !members.containsAll(declared.intact())
                     || (declared.from() != null && !members.contains(declared.from()))) {
-                return Answer.refusal(
-                        404, "unknown member", "the cluster's members are: " + String.join(", ", members));
+                return Answer.unknown("member", "the cluster's members are: " + String.join(", ", members));
             }
         }
         WatchedDcs dcs = new WatchedDcs(sources.health().report());

@@ -158,9 +158,7 @@ final class RestartRoute {
                     "use ?member=" + String.join("|", cluster.members().keySet())));
         }
         if (!cluster.members().containsKey(members.get(0))) {
-            return Future.succeededFuture(Answer.refusal(
-                    404,
-                    "unknown member",
+            return Future.succeededFuture(Answer.unknown("member",
                     "the cluster's members are: "
                             + String.join(", ", cluster.members().keySet())));
         }

@@ -1102,6 +1102,7 @@ components:
       properties:
         error: {type: string, description: What is wrong.}
         remedy: {type: string, description: What to do instead.}
+        unknown: {type: string, description: "`cluster` or `member`, if a route of a cluster does not know that name."}
     Incident:
       type: object
       required: [kind, at, watched, id, state, opened_at, resolved_at, resolution, severity, conditions, findings, causes]

@@ -60,6 +60,7 @@ class RecoverCommandTest {
     @CsvSource(delimiter = '|', textBlock = """
             200 | {"refused": true, "reason": "has-leader", "message": "x"} | 1
             404 | {"error": "unknown member", "remedy": "x"}                | 2
+            404 | {"error": "x", "remedy": "x", "unknown": "member"}        | 2
             404 | {"error": "not found", "remedy": "x"}                     | 3
             503 | {"error": "no agent", "remedy": "x"}                      | 3
             """)

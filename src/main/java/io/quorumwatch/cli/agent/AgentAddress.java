@@ -261,5 +261,10 @@ public final class AgentAddress {
             return body.path("error").asText("HTTP " + status) + "; "
                     + body.path("remedy").asText("check --url");
         }
+
+        /** Whether the agent has no such cluster or member. An agent of 0.13.0 says so only in its text. */
+        public boolean isUnknownName() {
+            return body.has("unknown") || body.path("error").asText().matches("unknown (cluster|member)");
+        }
     }
 }
