@@ -114,7 +114,8 @@ record MemberSource(
                                 TIMEOUT,
                                 false,
                                 each.keep(),
-                                each.denied()))
+                                each.denied(),
+                                null))
                         .toList(),
                 plan.defaultPath());
     }

@@ -28,11 +28,16 @@ final class RequestParser {
     private final Map<String, JsonSource> sources = new LinkedHashMap<>();
 
     RequestParser(Layers layers) {
-        layers.merged("requests").forEach((name, node) -> {
+        Map<String, ProfileNode> nodes = layers.merged("requests");
+        List<String> inEveryScrape = nodes.entrySet().stream()
+                .filter(entry -> !entry.getValue().has("every"))
+                .map(Map.Entry::getKey)
+                .toList();
+        nodes.forEach((name, node) -> {
             if (requests.size() == MAX_REQUESTS) {
                 throw node.invalid("too many requests", "at most " + MAX_REQUESTS);
             }
-            requests.put(name, request(name, node));
+            requests.put(name, request(name, node, inEveryScrape));
         });
     }
 
@@ -45,12 +50,16 @@ final class RequestParser {
         return sources;
     }
 
-    private static JsonRequest request(String name, ProfileNode node) {
+    private static JsonRequest request(String name, ProfileNode node, List<String> inEveryScrape) {
         Layers.checkName(name, node);
-        node.allowOnly("path", "port", "body", "statuses", "every", "needs-credentials", "keep", "denied");
+        node.allowOnly(
+                "path", "port", "body", "statuses", "every", "once-per-change", "needs-credentials", "keep", "denied");
         boolean needsCredentials = node.get("needs-credentials").flag();
         if (needsCredentials && !node.has("every")) {
             throw node.invalid("needs-credentials without every", "a background request, because it may be left out");
+        }
+        if (node.has("once-per-change") && !node.has("every")) {
+            throw node.invalid("once-per-change without every", "a background request, because it may be skipped");
         }
 
         return new JsonRequest(
@@ -66,7 +75,18 @@ final class RequestParser {
                 node.has("every") ? age(node.get("every")) : null,
                 needsCredentials,
                 node.has("keep") ? keep(node.get("keep")) : null,
-                node.get("denied").texts());
+                node.get("denied").texts(),
+                node.has("once-per-change") ? oncePerChange(node.get("once-per-change"), inEveryScrape) : null);
+    }
+
+    private static JsonRequest.OncePerChange oncePerChange(ProfileNode node, List<String> inEveryScrape) {
+        node.allowOnly("request", "field", "within");
+        String request = node.get("request").text();
+        if (!inEveryScrape.contains(request)) {
+            throw node.get("request").invalid("the name of a request without every");
+        }
+        return new JsonRequest.OncePerChange(
+                request, JsonSelector.Pointer.parse(node.get("field")).pointer(), age(node.get("within")));
     }
 
     private static JsonRequest.Keep keep(ProfileNode node) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import com.fasterxml.jackson.core.JsonPointer;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.ErrorBody;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsCredentials whether it is left out for a member without credentials, which would only log its refusal
  * @param keep null to keep the whole response
  * @param denied parts of a body that make an error a denial, whatever its status
+ * @param oncePerChange a further limit on a background request that can block in the member; null if it has none
  */
 public record JsonRequest(
         String name,
@@ -32,7 +34,8 @@ public record JsonRequest(
         @Nullable Duration every,
         boolean needsCredentials,
         @Nullable Keep keep,
-        List<String> denied) {
+        List<String> denied,
+        @Nullable OncePerChange oncePerChange) {
 
     /** The size limit of a response, or of the part that is kept. */
     public static final int MAX_BODY_BYTES = 256 * 1024;
@@ -42,6 +45,14 @@ public record JsonRequest(
 
     /** Selects the items of a top-level list that have a text field containing the given text. */
     public record Keep(String list, String containing) {}
+
+    /**
+     * The request is sent at most once for each change of a field.
+     *
+     * @param request the name of the request whose response has the field; it is part of every scrape
+     * @param within how long after the scrape that showed a change the request may be sent
+     */
+    public record OncePerChange(String request, JsonPointer field, Duration within) {}
 
     public JsonRequest {
         statuses = Set.copyOf(statuses);
@@ -57,7 +68,7 @@ public record JsonRequest(
             Set<Integer> statuses,
             @Nullable Duration every,
             boolean needsCredentials) {
-        this(name, path, port, body, statuses, every, needsCredentials, null, List.of());
+        this(name, path, port, body, statuses, every, needsCredentials, null, List.of(), null);
     }
 
     /** Returns the response as a failure unless this request accepts its status. */

@@ -8,6 +8,7 @@ import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.check.Runner;
 import io.vertx.core.Future;
@@ -36,7 +37,11 @@ final class MemberFetcher {
     /** For a background request that got no response. Client checks may be waiting for a port that only it can supply. */
     private static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
+    /** How long after it was sent an urgent refresh waits for a request with a {@link ChangeLimit}. */
+    private static final Duration REFRESH_WAIT = Duration.ofSeconds(1);
+
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final int SERVER_ERROR = 500;
 
     /** A scrape, and what it cost. */
     record Result(Look scrape, long bytes, Duration took) {}
@@ -104,6 +109,7 @@ final class MemberFetcher {
     private final List<Request> requests = new ArrayList<>(1);
 
     private boolean started;
+    private boolean urgentRefresh;
 
     MemberFetcher(Shared shared, MemberConfig member, @Nullable Inquiry inquiry) {
         this.shared = shared;
@@ -133,7 +139,7 @@ final class MemberFetcher {
         requests.stream().findFirst().ifPresent(first -> first.connection.idleCloseHandler(handler));
     }
 
-    /** A failed request gives a failed scrape, not a failed future. Only the first scrape waits for background requests. */
+    /** A failed request gives a failed scrape, not a failed future. Only the first scrape and an urgent refresh wait for background requests. */
     Future<Result> fetch(boolean extra) {
         Instant startedAt = shared.clock().wall();
         long startedNanos = shared.clock().nanos();
@@ -141,31 +147,48 @@ final class MemberFetcher {
         for (Request request : requests) {
             if (request.every == null || !started) {
                 awaited.add(request.send(shared.cluster().scrapeTimeout(), extra));
-            } else {
-                request.repeatIfDue(request.every, extra);
+            } else if (request.limit == null && request.isDue(request.every)) {
+                request.repeat(request.every, extra);
             }
         }
         started = true;
-        return Future.all(awaited).map(all -> {
+        boolean urgent = urgentRefresh;
+        urgentRefresh = false;
+        return Future.all(awaited).compose(all -> {
             List<Reply> replies = all.list();
             long bytes = 0;
             for (Reply reply : replies) {
                 bytes += reply.fetched().bytes();
             }
-            return new Result(
-                    withDate(join(replies, startedAt, extra), startedNanos),
-                    bytes,
-                    Duration.ofNanos(shared.clock().nanos() - startedNanos));
+            Look scrape = withDate(join(replies, startedAt, extra), startedNanos);
+            Result result =
+                    new Result(scrape, bytes, Duration.ofNanos(shared.clock().nanos() - startedNanos));
+            if (scrape.failure() != null) {
+                return Future.succeededFuture(result);
+            }
+            requests.forEach(request -> request.followScrape(scrape, urgent));
+            return urgent ? withLimitedResponses(result) : Future.succeededFuture(result);
         });
+    }
+
+    /** A limited request follows the scrape that shows the change. Restart advice must not rest on the response from before it. */
+    private Future<Result> withLimitedResponses(Result result) {
+        return Future.all(requests.stream().map(Request::awaitIfLimited).toList())
+                .map(ended -> new Result(result.scrape().withResponses(responses()), result.bytes(), result.took()));
     }
 
     boolean needsHandshake() {
         return !requests.isEmpty() && requests.get(0).connection.needsHandshake();
     }
 
-    /** Makes the next scrape repeat the background requests. */
-    void refresh() {
-        requests.forEach(request -> request.refreshRequested = true);
+    /**
+     * Makes the next scrape repeat the background requests, as far as their limits permit.
+     *
+     * @param urgent whether a caller waits. Only then may an old change be used, because other refreshes reach all agents at once
+     */
+    void refresh(boolean urgent) {
+        urgentRefresh |= urgent;
+        requests.forEach(request -> request.outdated = true);
     }
 
     void close() {
@@ -191,7 +214,7 @@ final class MemberFetcher {
             // of a restart.
             boolean denied = failure.reason() == ScrapeFailure.UNAUTHORIZED;
             if (!denied && failure.status() != TOO_MANY_REQUESTS) {
-                requests.forEach(each -> each.latest = null);
+                requests.forEach(Request::dropResponse);
             }
             // Requests that need no credentials may show the reason for a denial.
             return Look.failed(
@@ -204,7 +227,6 @@ final class MemberFetcher {
                     .withExplanation(request.connection.explanation(reply.fetched()))
                     .withResponses(denied ? responses() : Map.of());
         }
-        requests.forEach(request -> request.replaceDroppedResponse(extra));
         Fetched first = replies.get(0).fetched();
         ByteBuffer body = hasMetrics ? first.body() : EMPTY;
         return new Look(cluster, member, startedAt, now, null, null, first.page(), extra, body, null, responses());
@@ -231,18 +253,27 @@ final class MemberFetcher {
         /** The interval of a background request, whose failure does not fail the scrape. */
         private final @Nullable Duration every;
 
+        private final @Nullable ChangeLimit limit;
         private final MemberConnection connection;
         private final boolean otherPort;
         private @Nullable JsonResponse latest;
         private Future<Void> background = Future.succeededFuture();
-        private boolean refreshRequested;
         private boolean unanswered;
+
+        /** Whether it is due before its interval has passed. */
+        private boolean outdated;
+
+        /** Whether the member may have received the last attempt and blocked on it. */
+        private boolean blocked;
+
         private long sentNanos;
 
         Request(@Nullable JsonRequest json, Endpoint target, @Nullable Inquiry inquiry, boolean otherPort) {
             this.json = json;
             this.otherPort = otherPort;
             every = json == null ? null : json.every();
+            JsonRequest.OncePerChange rule = json == null ? null : json.oncePerChange();
+            limit = rule == null ? null : new ChangeLimit(rule);
             Connector connector =
                     json == null ? shared.connector() : shared.connector().acceptingJson();
             IntakePool intakes =
@@ -256,9 +287,13 @@ final class MemberFetcher {
         }
 
         Future<Reply> send(Duration timeout, boolean extra) {
-            refreshRequested = false;
+            outdated = false;
             sentNanos = shared.clock().nanos();
-            return connection.fetch(timeout, extra).map(fetched -> {
+            if (limit != null) {
+                limit.onAttempt();
+            }
+            // An extra scrape retries after a close, which is also how a member gives up on a blocked request.
+            return connection.fetch(timeout, extra && limit == null).map(fetched -> {
                 if (json != null) {
                     store(fetched);
                 }
@@ -266,23 +301,44 @@ final class MemberFetcher {
             });
         }
 
-        void repeatIfDue(Duration interval, boolean extra) {
+        boolean isDue(Duration interval) {
             Duration delay = unanswered ? Collections.min(List.of(interval, RETRY_DELAY)) : interval;
             // Scrapes do not start at exact intervals.
-            boolean elapsed = shared.clock().nanos() - sentNanos >= delay.toNanos() * 9 / 10;
-            if (elapsed || refreshRequested) {
-                repeat(interval, extra);
+            return outdated || shared.clock().nanos() - sentNanos >= delay.toNanos() * 9 / 10;
+        }
+
+        /** A limited request that blocked keeps its failure, so that only a change repeats it. */
+        void dropResponse() {
+            outdated |= limit != null;
+            if (limit == null || !blocked) {
+                latest = null;
             }
         }
 
-        /** For a scrape that succeeded. While scrapes fail, background requests keep their schedule. */
-        void replaceDroppedResponse(boolean extra) {
-            if (every != null && latest == null) {
-                repeat(every, extra);
+        /** For a scrape that succeeded. While scrapes fail, limited requests pause and the others keep their schedule. */
+        void followScrape(Look scrape, boolean urgent) {
+            if (every == null) {
+                return;
+            }
+            boolean permitted = false;
+            if (limit != null) {
+                long now = shared.clock().nanos();
+                limit.observe(scrape.responses(), now);
+                permitted = urgent ? limit.hasChanged() : limit.hasChangedRecently(now) && isDue(every);
+            }
+            if (permitted || latest == null) {
+                repeat(every, scrape.extra());
             }
         }
 
-        private void repeat(Duration interval, boolean extra) {
+        Future<?> awaitIfLimited() {
+            Duration remaining = REFRESH_WAIT.minusNanos(shared.clock().nanos() - sentNanos);
+            return limit == null || background.isComplete() || remaining.isNegative()
+                    ? Future.succeededFuture()
+                    : Future.any(background, Alarm.after(shared.timers(), shared.clock(), remaining));
+        }
+
+        void repeat(Duration interval, boolean extra) {
             if (background.isComplete()) {
                 Duration timeout =
                         Collections.max(List.of(interval, shared.cluster().scrapeTimeout()));
@@ -294,6 +350,9 @@ final class MemberFetcher {
             int status = fetched.status();
             RequestFailure failure = fetched.failure();
             unanswered = status == 0;
+            // A proxy turns a timeout or a close into a server error.
+            blocked = failure != null
+                    && (failure.kind() == Kind.TIMEOUT || failure.kind() == Kind.CLOSED || status >= SERVER_ERROR);
             latest = failure == null
                     ? JsonResponse.of(status, Objects.requireNonNullElse(fetched.body(), EMPTY))
                     : new JsonResponse(

@@ -217,7 +217,7 @@ final class ScrapeLoop implements MemberLoop {
     /** Probes and then scrapes. A member that times out is skipped, because extra scrapes would crowd out those that count as failures. */
     @Override
     public Future<Void> refresh(boolean urgent) {
-        fetcher.refresh();
+        fetcher.refresh(urgent);
         if (urgent) {
             endTurn();
         }

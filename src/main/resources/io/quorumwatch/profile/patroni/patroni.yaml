@@ -14,9 +14,10 @@ pages: {format: none}
 requests:
   # /patroni and /metrics have the same data, but block while PostgreSQL starts.
   status: {path: /health, statuses: [200, 503]}
-  # Blocks without the DCS.
-  cluster: {path: /cluster, every: 1m}
-  config: {path: /config, every: 5s}
+  # Without the DCS, each of these two blocks one of the five threads that also serve load balancers and failsafe calls.
+  # The field changes every loop_wait. If that is 10 s, this `within` keeps the response to /cluster at most a minute old.
+  cluster: {path: /cluster, every: 1m, once-per-change: &dcs-reached {request: status, field: /dcs_last_seen, within: 5s}}
+  config: {path: /config, every: 5s, once-per-change: *dcs-reached}
   lock: {path: /leader, statuses: [200, 503], every: 2s}
   # dcs_last_seen cannot show a stuck loop, because a request for /cluster refreshes it.
   liveness: {path: /liveness, statuses: [200, 503], every: 10s}
@@ -101,8 +102,9 @@ signals:
   standby-leader: [{request: status, field: /role, equals: standby_leader}]
   loop-stuck: [{request: liveness, equals: 503}]
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
-  # /config fails without the DCS, which is when the setting matters.
+  # The setting matters without the DCS. A node then reports no lock, and its last response to /config may be outdated.
   may-use-failsafe:
+    - {request: status, query: "cluster_unlocked || null"}
     - {request: config, query: "!contains(['false', 'False', 'FALSE', 'off', 'Off', 'OFF', 'no', 'No', 'NO', '0'], to_string(failsafe_mode || 'off'))"}
     - {request: status, query: "`1`"}
   locked: [{request: status, field: /cluster_unlocked, equals: false, missing: 1}]

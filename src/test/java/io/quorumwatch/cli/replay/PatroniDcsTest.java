@@ -83,6 +83,24 @@ class PatroniDcsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"abc, a", "abc, b", "abc, c", "bc, a"})
+    void settingsFromBeforeTheLossOfTheDcsApproveNoRestart(String unlocked, String node) throws InvalidConfigException {
+        RestartAdvice advice = RestartAdvice.of(watch("", json(""), unlocked).snapshot(), node, NOW);
+
+        assertThat(advice.safe()).isFalse();
+        assertThat(advice.blocking()).contains("partition");
+    }
+
+    @Test
+    void aReplicaWithoutTheDcsDoesNotRelyOnItsLastFailsafeSetting() throws InvalidConfigException {
+        VirtualWatch watch = watch("dcs: store", json("'failsafe_mode': false"), "c");
+
+        assertThat(RestartAdvice.of(watch.snapshot(), "c", NOW, Instant.MIN, health("store", HealthStatus.NOT_READY))
+                        .message())
+                .startsWith("The DCS store is not known to serve");
+    }
+
+    @ParameterizedTest
     @CsvSource({"READY", "AFFECTED"})
     void aServingDcsIsNoObstacle(HealthStatus status) throws InvalidConfigException {
         RestartAdvice advice =
@@ -194,6 +212,12 @@ class PatroniDcsTest {
     }
 
     private static VirtualWatch watch(String parameters, JsonResponse config) throws InvalidConfigException {
+        return watch(parameters, config, "");
+    }
+
+    /** {@code unlocked} has the names of the nodes that see no leader lock. */
+    private static VirtualWatch watch(String parameters, JsonResponse config, String unlocked)
+            throws InvalidConfigException {
         VirtualWatch watch = new VirtualWatch(cluster(parameters), START, any -> FamilyFilter.NONE);
         for (int second = 1; second <= 5; second++) {
             Instant at = START.plusSeconds(second);
@@ -201,7 +225,8 @@ class PatroniDcsTest {
                 Map<String, JsonResponse> responses = Map.of(
                         "status",
                                 json("'state': 'running', 'timeline': 1, 'dcs_last_seen': 1, 'patroni': {'name': '"
-                                        + node + "'}, " + NODES.get(node)),
+                                        + node + "'}, 'cluster_unlocked': " + unlocked.contains(node) + ", "
+                                        + NODES.get(node)),
                         "config", config,
                         "liveness", json(""));
                 watch.look(RecordedLooks.of(1, at, at, node, null, 200, "", false, null, responses));

@@ -1,0 +1,52 @@
+package io.quorumwatch.source.scrape;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Permits one attempt of a background request for each change of a value that the member's scrapes show. */
+final class ChangeLimit {
+
+    private final JsonRequest.OncePerChange rule;
+
+    /** Null before the first successful scrape. */
+    private @Nullable JsonNode value;
+
+    private boolean changed;
+    private long changedNanos;
+
+    ChangeLimit(JsonRequest.OncePerChange rule) {
+        this.rule = rule;
+    }
+
+    /** Takes the responses of a successful scrape. The first value is no change, because it may be old. */
+    void observe(Map<String, JsonResponse> responses, long nanos) {
+        JsonNode current =
+                Objects.requireNonNull(responses.get(rule.request())).json().at(rule.field());
+        // Without the field, the last result would otherwise be kept forever.
+        if (current.isMissingNode() || (value != null && !value.equals(current))) {
+            changed = true;
+            changedNanos = nanos;
+        }
+        value = current;
+    }
+
+    /** Whether the value has changed since the last attempt. */
+    boolean hasChanged() {
+        return changed;
+    }
+
+    /**
+     * An old change does not show that the member can still respond. Agents that started together would all use theirs at the same moment,
+     * long after the member has begun to block.
+     */
+    boolean hasChangedRecently(long nanos) {
+        return changed && Duration.ofNanos(nanos - changedNanos).compareTo(rule.within()) <= 0;
+    }
+
+    void onAttempt() {
+        changed = false;
+    }
+}
