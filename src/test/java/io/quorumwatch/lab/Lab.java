@@ -77,6 +77,15 @@ final class Lab implements Callable<Integer> {
             description = "Run the faults that affect only the agent, against one healthy cluster")
     private boolean agentFaults;
 
+    @Option(names = "--harm", description = "Compare clusters with and without agents, under faults that block the API")
+    private boolean harm;
+
+    @Option(names = "--agents", paramLabel = "N", description = "With --harm: the agents that watch a cluster")
+    private int agents = 3;
+
+    @Option(names = "--seconds", paramLabel = "N", description = "With --harm: how long a fault lasts")
+    private int seconds = 90;
+
     @Option(names = "--drills", description = "Follow the steps in the messages, and report whether clients recover")
     private boolean drills;
 
@@ -154,6 +163,8 @@ final class Lab implements Callable<Integer> {
                 require(AgentFaults.KINDS.containsAll(chosen), "the faults are " + AgentFaults.KINDS);
                 require(output != null && !Files.exists(output), "--agent-faults needs a new directory in --to");
                 return AgentLab.run(system, chosen, output.toAbsolutePath()) ? 0 : 1;
+            } else if (harm) {
+                return measureHarm(system);
             } else if (recovery) {
                 List<String> names =
                         system.recoveries().stream().map(RecoveryDrill::name).toList();
@@ -215,10 +226,21 @@ final class Lab implements Callable<Integer> {
         return report.meetsTargets() && failures.isEmpty() ? 0 : 1;
     }
 
+    private int measureHarm(SystemUnderTest system) throws IOException {
+        List<String> names = system.blockingFaults().stream().map(Fault::kind).toList();
+        require(kinds == null || names.containsAll(kinds), "the faults are " + names);
+        require(agents >= 1 && seconds >= 1, "--agents and --seconds must be at least 1");
+        require(output != null && !Files.exists(output), "--harm needs a new directory in --to");
+        List<Fault> chosen = system.blockingFaults().stream()
+                .filter(fault -> kinds == null || kinds.contains(fault.kind()))
+                .toList();
+        return new HarmLab(system, agents, Duration.ofSeconds(seconds)).run(chosen, output.toAbsolutePath()) ? 0 : 1;
+    }
+
     /** The comparison has no target, so it fails only if a trial does. */
     private int compare(SystemUnderTest system, Path ruleFile) throws IOException {
         List<String> chosen = kinds == null ? List.of() : kinds;
-        boolean otherMode = matrix || membership || agentFaults || drills || recovery;
+        boolean otherMode = matrix || membership || agentFaults || harm || drills || recovery;
         require(name.equals("etcd"), "--prometheus-rules works only for etcd");
         require(
                 !otherMode && count == null && pairs == null && replayed == null && stored == null,

@@ -8,6 +8,7 @@ import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Undo;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** What the lab needs to know about one kind of cluster. */
 public interface SystemUnderTest extends Expectations {
@@ -17,6 +18,21 @@ public interface SystemUnderTest extends Expectations {
 
     /** {@link Scenarios} or {@link CommonFaults}, and its own. */
     List<Fault> faults();
+
+    /** The faults that make its API block, for {@link HarmLab}. */
+    default List<Fault> blockingFaults() {
+        return List.of(CommonFaults.named("isolate-all"), CommonFaults.named("stalled-disk-leader"));
+    }
+
+    /** Whether the agent leaves out some requests unless the testbed is secure. */
+    default boolean needsCredentials() {
+        return false;
+    }
+
+    /** Empty if {@link HarmLab} does not support the system. */
+    default Optional<HealthRoute> healthRoute() {
+        return Optional.empty();
+    }
 
     /** How many trials a run draws from the seed by default. With 0, it runs each fault once, in order, on three members. */
     default int seededTrials() {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.HealthRoute;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
@@ -15,6 +16,7 @@ import io.quorumwatch.lab.testbed.Testbed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -40,6 +42,16 @@ public final class Etcd implements SystemUnderTest {
     @Override
     public String name() {
         return "etcd";
+    }
+
+    @Override
+    public boolean needsCredentials() {
+        return true;
+    }
+
+    @Override
+    public Optional<HealthRoute> healthRoute() {
+        return Optional.of(new HealthRoute(EtcdMembers.CLIENT_PORT, "/health"));
     }
 
     @Override

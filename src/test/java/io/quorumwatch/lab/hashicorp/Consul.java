@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.HealthRoute;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
@@ -53,6 +54,11 @@ public final class Consul implements SystemUnderTest {
     @Override
     public String name() {
         return "consul";
+    }
+
+    @Override
+    public Optional<HealthRoute> healthRoute() {
+        return Optional.of(new HealthRoute(HTTP_PORT, "/v1/status/leader"));
     }
 
     @Override

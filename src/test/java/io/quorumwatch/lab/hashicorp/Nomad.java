@@ -3,6 +3,7 @@ package io.quorumwatch.lab.hashicorp;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.HealthRoute;
 import io.quorumwatch.lab.Resizable;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
@@ -50,6 +51,11 @@ public final class Nomad implements SystemUnderTest {
     @Override
     public String name() {
         return "nomad";
+    }
+
+    @Override
+    public Optional<HealthRoute> healthRoute() {
+        return Optional.of(new HealthRoute(HTTP_PORT, "/v1/agent/health"));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.HealthRoute;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.regex.Pattern;
@@ -39,6 +41,16 @@ public final class Vault implements SystemUnderTest {
     @Override
     public String name() {
         return "vault";
+    }
+
+    @Override
+    public boolean needsCredentials() {
+        return true;
+    }
+
+    @Override
+    public Optional<HealthRoute> healthRoute() {
+        return Optional.of(new HealthRoute(VaultNodes.API_PORT, "/v1/sys/health"));
     }
 
     @Override

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 /** A Vault cluster whose nodes are unsealed as soon as they start, as by an operator's script. */
 final class VaultNodes implements Secured {
 
-    private static final int API_PORT = 8200;
+    static final int API_PORT = 8200;
     private static final int CLUSTER_PORT = 8201;
     private static final String POLICY = "path \"sys/storage/raft/configuration\" { capabilities = [\"read\"] }";
     private static final String WRITE_CHECK =

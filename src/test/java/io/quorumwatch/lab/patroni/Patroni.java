@@ -6,6 +6,7 @@ import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
 import io.quorumwatch.lab.Fault.Target;
 import io.quorumwatch.lab.Fault.Trait;
+import io.quorumwatch.lab.HealthRoute;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.drill.CommonDrills;
@@ -31,6 +32,8 @@ public final class Patroni implements SystemUnderTest {
 
     private static final String NOT_STREAMING = "replica-not-streaming";
     private static final String STORE_FROZEN = "freeze-dcs";
+    private static final String STORE_CUT_OFF = "failsafe-without-dcs";
+    private static final String GATEWAY_BROKEN = "failsafe-broken-gateway";
     private static final String PATRONI_FROZEN = "freeze-patroni";
     private static final String POSTMASTER_FROZEN = "freeze-postmaster";
     private static final String PROMOTED_BY_HAND = "promoted-by-hand";
@@ -58,6 +61,11 @@ public final class Patroni implements SystemUnderTest {
     }
 
     @Override
+    public Optional<HealthRoute> healthRoute() {
+        return Optional.of(new HealthRoute(PatroniNodes.API_PORT, "/primary"));
+    }
+
+    @Override
     public String versionCommand(Path server) {
         return "echo Patroni $('%s/bin/python' -m patroni --version | cut -d' ' -f2), $(pg_config --version)"
                 .formatted(server);
@@ -72,10 +80,7 @@ public final class Patroni implements SystemUnderTest {
                 Fault.of(ISOLATED_REPLICA, Target.FOLLOWER, on(Patroni::isolate), Trait.PAIRS),
                 Fault.of(ISOLATED_PRIMARY, Target.LEADER, on(Patroni::isolate), Trait.PAIRS),
                 Fault.of(NOT_STREAMING, Target.FOLLOWER, on(PatroniNodes::rejectReplication)),
-                Fault.of(
-                        STORE_FROZEN,
-                        Target.ALL,
-                        (cluster, all) -> ((PatroniNodes) cluster).store().freeze()),
+                freezeStore(),
                 Fault.of(POSTMASTER_FROZEN, Target.LEADER, on(PatroniNodes::freezePostmaster)),
                 Fault.of(PATRONI_FROZEN, Target.LEADER, on((nodes, primary) -> freezePatroniOnly(primary))),
                 Fault.of(PROMOTED_BY_HAND, Target.FOLLOWER, on(PatroniNodes::promoteByHand)),
@@ -93,6 +98,22 @@ public final class Patroni implements SystemUnderTest {
         Stream<Fault> threeNodes = Stream.concat(standard, own)
                 .map(fault -> fault.duration().compareTo(FAULT_DURATION) < 0 ? fault.lasting(FAULT_DURATION) : fault);
         return Stream.concat(threeNodes, twoNodes).toList();
+    }
+
+    @Override
+    public List<Fault> blockingFaults() {
+        return List.of(
+                Fault.of(STORE_CUT_OFF, Target.ALL, (cluster, all) -> ((PatroniNodes) cluster).cutOffStore()),
+                Fault.of(GATEWAY_BROKEN, Target.ALL, (cluster, all) -> ((PatroniNodes) cluster).breakStoreGateway()),
+                freezeStore(),
+                CommonFaults.named("stalled-disk-leader"));
+    }
+
+    private static Fault freezeStore() {
+        return Fault.of(
+                STORE_FROZEN,
+                Target.ALL,
+                (cluster, all) -> ((PatroniNodes) cluster).store().freeze());
     }
 
     private static Fault.Injector on(BiFunction<PatroniNodes, Host, Undo> fault) {
@@ -146,6 +167,7 @@ public final class Patroni implements SystemUnderTest {
         PatroniNodes.Mode mode = switch (faults.get(0).kind()) {
             case ROLLING_STRICT, STANDBY_KILLED -> PatroniNodes.Mode.STRICT;
             case ROLLING_NOFAILOVER -> PatroniNodes.Mode.NOFAILOVER;
+            case STORE_CUT_OFF, GATEWAY_BROKEN -> PatroniNodes.Mode.FAILSAFE;
             default -> PatroniNodes.Mode.ASYNCHRONOUS;
         };
         return new PatroniNodes(environment, testbed, mode);

@@ -29,13 +29,16 @@ final class PatroniNodes implements Recoverable {
         /** {@code synchronous_mode_strict}. */
         STRICT,
         /** The second node has that tag. */
-        NOFAILOVER
+        NOFAILOVER,
+        /** {@code failsafe_mode}. */
+        FAILSAFE
     }
 
     static final String NEEDED_TO_COMMIT = "needed-to-commit";
     static final String NO_SUCCESSOR = "no-successor";
 
-    private static final int API_PORT = 8008;
+    static final int API_PORT = 8008;
+    private static final int STORE_PORT = 2379;
     private static final String TRUST_ALL = "host all all all trust\nhost replication all all trust\n";
 
     /** The lab's table, and what the manual asks for the write check. */
@@ -153,7 +156,7 @@ final class PatroniNodes implements Recoverable {
     }
 
     private void startStore() {
-        String url = "http://" + store.address() + ":2379";
+        String url = "http://" + store.address() + ":" + STORE_PORT;
         store.start(List.of(
                 environment.resolveSibling("etcd-lab").toString(),
                 "--data-dir=" + store.disk().resolve("etcd"),
@@ -168,6 +171,22 @@ final class PatroniNodes implements Recoverable {
 
     Host store() {
         return store;
+    }
+
+    Undo cutOffStore() {
+        return testbed.drop(testbed.hosts(), List.of(store), 100);
+    }
+
+    /** Patroni uses etcd's JSON gateway, which replies with 503 while it cannot reach the gRPC server on its own port. */
+    Undo breakStoreGateway() {
+        Undo repair = store.closePortToItself(STORE_PORT);
+        Time.require(
+                "the gateway replies with 503",
+                Duration.ofSeconds(30),
+                () -> Http.send(store, STORE_PORT, "POST /v3/kv/range", "{\"key\": \"YQ==\"}")
+                                .status()
+                        == 503);
+        return repair;
     }
 
     private Path configure(Host member) {
@@ -191,7 +210,7 @@ final class PatroniNodes implements Recoverable {
                 ctl: {%9$s}
                 etcd3: {host: "%3$s:2379"}
                 bootstrap:
-                  dcs: {synchronous_mode: %6$s, synchronous_mode_strict: %6$s, postgresql: {use_pg_rewind: true}}
+                  dcs: {synchronous_mode: %6$s, synchronous_mode_strict: %6$s, failsafe_mode: %12$s, postgresql: {use_pg_rewind: true}}
                   initdb: [data-checksums, no-sync, {locale: C}]
                   pg_hba: [host all quorumwatch all scram-sha-256, host all all all trust, host replication all all trust]
                 postgresql:
@@ -216,7 +235,8 @@ final class PatroniNodes implements Recoverable {
                         apiTls,
                         clientTls,
                         postgresTls,
-                        delayed.contains(member) ? "recovery_conf: {recovery_min_apply_delay: 1h}" : ""));
+                        delayed.contains(member) ? "recovery_conf: {recovery_min_apply_delay: 1h}" : "",
+                        mode == Mode.FAILSAFE));
     }
 
     @Override

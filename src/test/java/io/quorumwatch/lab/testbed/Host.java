@@ -178,6 +178,22 @@ public final class Host implements AutoCloseable {
         return Duration.ofMillis(10 * Long.parseLong(ticks.strip()));
     }
 
+    /** Resets the host's connections to one of its own ports. */
+    public Undo closePortToItself(int port) {
+        String nft = "nsenter --net=/run/netns/" + namespace + " nft";
+        Commands.run(
+                "echo 'table ip own { chain rules { type filter hook output priority 0; %s; }; }' | %s -f -",
+                "ip daddr " + address() + " tcp dport " + port + " reject with tcp reset", nft);
+        return () -> Commands.run("%s delete table ip own", nft);
+    }
+
+    public Usage usage() {
+        return Commands.output("ip netns pids %s", namespace)
+                .lines()
+                .map(Usage::ofProcess)
+                .reduce(Usage.NONE, Usage::plus);
+    }
+
     /** Stops every process of the host. */
     public Undo freeze() {
         long server = pid();

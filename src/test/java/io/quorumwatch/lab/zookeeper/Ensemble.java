@@ -26,7 +26,7 @@ final class Ensemble implements Recoverable {
     private static final int CLIENT_PORT = 2181;
     private static final int QUORUM_PORT = 2888;
     private static final int ELECTION_PORT = 3888;
-    private static final int ADMIN_PORT = 8080;
+    static final int ADMIN_PORT = 8080;
     private static final int MAX_CLIENT_CONNECTIONS = 60;
 
     private final Path jars;

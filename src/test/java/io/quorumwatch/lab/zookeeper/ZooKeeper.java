@@ -3,6 +3,7 @@ package io.quorumwatch.lab.zookeeper;
 import io.quorumwatch.lab.Cluster;
 import io.quorumwatch.lab.CommonFaults;
 import io.quorumwatch.lab.Fault;
+import io.quorumwatch.lab.HealthRoute;
 import io.quorumwatch.lab.Scenarios;
 import io.quorumwatch.lab.SystemUnderTest;
 import io.quorumwatch.lab.recovery.RecoveryDrill;
@@ -10,6 +11,7 @@ import io.quorumwatch.lab.testbed.Testbed;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,6 +28,11 @@ public final class ZooKeeper implements SystemUnderTest {
     @Override
     public String name() {
         return "zookeeper";
+    }
+
+    @Override
+    public Optional<HealthRoute> healthRoute() {
+        return Optional.of(new HealthRoute(Ensemble.ADMIN_PORT, "/commands/ruok"));
     }
 
     @Override
