@@ -34,7 +34,9 @@ final class AccessReader {
                 credentials.client().basicPassword(),
                 credentials.client().authorization(),
                 headers == null ? inherited.client().headers() : HeadersReader.read(headers, files),
-                proxy == null ? inherited.client().proxy() : UrlWithLogin.readProxy(proxy));
+                proxy == null ? inherited.client().proxy() : UrlWithLogin.readProxy(proxy),
+                inherited.client().schemeAssumed(),
+                inherited.client().passwordOnDemand());
         if (headers != null
                 && hasCredentials(credentials)
                 && client.headers().stream().anyMatch(header -> header.name().equalsIgnoreCase("Authorization"))) {

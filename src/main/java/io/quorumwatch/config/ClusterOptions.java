@@ -77,7 +77,12 @@ public record ClusterOptions(
                     tls.insecureSkipVerify(),
                     tls.identity(),
                     new ClientOptions(
-                            login.client().basicPassword(), login.client().authorization(), headers, proxy));
+                            login.client().basicPassword(),
+                            login.client().authorization(),
+                            headers,
+                            proxy,
+                            member.client().schemeAssumed(),
+                            member.client().passwordOnDemand()));
         }
     }
 

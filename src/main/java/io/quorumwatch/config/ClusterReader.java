@@ -118,6 +118,9 @@ final class ClusterReader {
                 : new ThresholdsReader(vocabulary, vocabulary.keys(profile)).read(thresholdSection);
         int problemsBefore = section.problemCount();
         Access access = new AccessReader(files).read(section, Access.PLAIN, null);
+        if (parameters.grpcPort() != 0) {
+            access = access.withPasswordOnDemand();
+        }
         boolean accessValid = section.problemCount() == problemsBefore;
         Setting memberList = section.find("members");
         List<Setting> items = memberList == null ? List.of() : memberList.items();
@@ -127,7 +130,9 @@ final class ClusterReader {
             accessValid = false;
         }
         boolean lists = profile == null || vocabulary.listsMembers(profile, options.probeEvery() != null);
-        DiscoverConfig discover = new DiscoverReader(files).read(section.find("discover"), access, lists);
+        // Discovery finds hosts and ports, and takes HTTP for granted.
+        DiscoverConfig discover =
+                new DiscoverReader(files).read(section.find("discover"), access.withSchemeAssumed(), lists);
         boolean discovers = discover != null && discover.hasSource();
         if (items.isEmpty() && !discovers && (memberList == null || memberList.isNothing() || memberList.isList())) {
             section.missing("members", "at least one member, or discover with file-sd, dns or kubernetes");

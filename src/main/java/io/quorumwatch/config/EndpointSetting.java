@@ -11,7 +11,14 @@ record EndpointSetting(URI url, @Nullable Path urlFile, Access access) {
     /** Reads an endpoint that is written as a plain URL. */
     static @Nullable EndpointSetting ofUrl(Setting setting, String defaultPath) {
         UrlWithLogin parsed = UrlWithLogin.read(setting, defaultPath);
-        return parsed == null ? null : new EndpointSetting(parsed.url(), null, AccessReader.of(parsed.login()));
+        if (parsed == null) {
+            return null;
+        }
+        Access access = AccessReader.of(parsed.login());
+        return new EndpointSetting(
+                parsed.url(),
+                null,
+                HttpAddress.isSchemeAssumed(setting, parsed.url()) ? access.withSchemeAssumed() : access);
     }
 
     /** Reads a mapping with {@code url} or {@code url-file} and the client settings. */

@@ -98,6 +98,12 @@ final class HttpAddress {
         }
     }
 
+    /** Whether the URL that was read from this setting uses HTTP only because no scheme was written. */
+    static boolean isSchemeAssumed(Setting setting, URI url) {
+        String text = setting.characters();
+        return !isHttps(url) && !UrlHost.withScheme(text, false).equals(text);
+    }
+
     static boolean isHttps(URI address) {
         return "https".equalsIgnoreCase(address.getScheme());
     }

@@ -111,6 +111,34 @@ public record MemberConfig(
         /** No credentials, the system's certificates. */
         public static final Access PLAIN = new Access(null, null, null, null, null, false);
 
+        /** Returns a copy for an address that was written without a scheme. */
+        Access withSchemeAssumed() {
+            return with(true, client.passwordOnDemand());
+        }
+
+        /** Returns a copy whose password goes over plain HTTP only after a 401. */
+        Access withPasswordOnDemand() {
+            return with(client.schemeAssumed(), true);
+        }
+
+        private Access with(boolean schemeAssumed, boolean passwordOnDemand) {
+            return new Access(
+                    bearerTokenFile,
+                    basicUser,
+                    basicPasswordFile,
+                    caFile,
+                    serverName,
+                    insecureSkipVerify,
+                    identity,
+                    new ClientOptions(
+                            client.basicPassword(),
+                            client.authorization(),
+                            client.headers(),
+                            client.proxy(),
+                            schemeAssumed,
+                            passwordOnDemand));
+        }
+
         /** A configured header counts, because it may hold a token. */
         public boolean hasCredentials() {
             return bearerTokenFile != null

@@ -61,6 +61,13 @@ final class MemberReader {
             metrics = HttpAddress.parseValid(UrlHost.withScheme(url.setting().characters(), true), path);
         }
         Access own = onEventBus ? Access.PLAIN : access.read(section, inherited, metrics);
+        if (!onEventBus
+                && metrics != null
+                && url != null
+                && !url.inFile()
+                && HttpAddress.isSchemeAssumed(url.setting(), metrics)) {
+            own = own.withSchemeAssumed();
+        }
         LogSource logSource = log == null ? null : logs.read(log);
         String name = nameSetting == null ? nameOf(metrics, address, section) : names.read(nameSetting);
         if (address == null && log == null) {

@@ -4,6 +4,7 @@ import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.client.Requests;
+import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.Secret;
@@ -43,6 +44,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
     private final Vertx vertx;
     private final AccessFiles files;
     private final Requests requests;
+    private final TlsPortGuard tlsPorts;
     private final SmtpClient smtp;
     private final AgentClock clock;
     private final SpareDescriptors spares;
@@ -56,6 +58,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
         HttpClientOptions options =
                 new HttpClientOptions().setKeepAlive(false).setConnectTimeout((int) TIMEOUT.toMillis());
         requests = new Requests(vertx.createHttpClient(options), files);
+        tlsPorts = new TlsPortGuard(vertx, requests, TIMEOUT, requests::connect);
         smtp = new SmtpClient(vertx, files, spares, SmtpClient.TIMEOUT, clock);
     }
 
@@ -175,15 +178,26 @@ final class ReceiverClient implements Transport, AutoCloseable {
     }
 
     private <T> Future<T> exchange(Destination destination, Function<HttpClientRequest, Future<T>> action) {
+        Endpoint endpoint = Endpoint.of(
+                destination.receiver().integration().requestUrl(destination.url()),
+                destination.receiver().config().access());
+        Future<Void> plain = spares.lendTo(
+                () -> destination.secret().isEmpty() ? tlsPorts.check(endpoint) : tlsPorts.checkForSecret(endpoint));
+        return (plain.isComplete() ? plain : within(TIMEOUT, plain))
+                .compose(
+                        tested -> exchange(destination, endpoint, action),
+                        failure -> Future.failedFuture(deliveryFailure(destination, failure, false)));
+    }
+
+    private <T> Future<T> exchange(
+            Destination destination, Endpoint endpoint, Function<HttpClientRequest, Future<T>> action) {
         RequestOptions options = new RequestOptions()
                 .setMethod(HttpMethod.POST)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .putHeader(HttpHeaders.USER_AGENT, "quorumwatch");
         long deadline = clock.nanos() + TIMEOUT.toNanos();
-        Endpoint endpoint = Endpoint.of(
-                destination.receiver().integration().requestUrl(destination.url()),
-                destination.receiver().config().access());
-        Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options));
+        Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options))
+                .onSuccess(request -> tlsPorts.observe(endpoint, request));
         // A connection that opens after the timeout is closed unused: a late request could overtake a newer one.
         return within(TIMEOUT, opened)
                 .compose(request -> within(Duration.ofNanos(deadline - clock.nanos()), action.apply(request)))
@@ -192,14 +206,16 @@ final class ReceiverClient implements Transport, AutoCloseable {
                         var unused = request.connection().close().onComplete(closed -> spares.refillSoon());
                     }
                 }))
-                .recover(failure -> Future.failedFuture(
-                        failure instanceof DeliveryFailure
-                                ? failure
-                                : new DeliveryFailure(
-                                        Urls.scrub(describe(failure), destination.url())
-                                                + (opened.succeeded() ? "" : proxyHint(destination)),
-                                        opened.succeeded() ? Scope.UNCERTAIN : Scope.RECEIVER,
-                                        Duration.ZERO)));
+                .recover(failure -> Future.failedFuture(deliveryFailure(destination, failure, opened.succeeded())));
+    }
+
+    private static Throwable deliveryFailure(Destination destination, Throwable failure, boolean connected) {
+        return failure instanceof DeliveryFailure
+                ? failure
+                : new DeliveryFailure(
+                        Urls.scrub(describe(failure), destination.url()) + (connected ? "" : proxyHint(destination)),
+                        connected ? Scope.UNCERTAIN : Scope.RECEIVER,
+                        Duration.ZERO);
     }
 
     private static String proxyHint(Destination destination) {

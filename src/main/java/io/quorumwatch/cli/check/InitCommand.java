@@ -10,6 +10,7 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.Prompt;
 import io.quorumwatch.cli.console.TerminalText;
+import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.ConfigVocabulary;
@@ -273,6 +274,9 @@ public final class InitCommand implements Callable<Integer> {
         if (failure != ScrapeFailure.UNAUTHORIZED && !refusedProfiles.isEmpty()) {
             return "access is denied to the API of " + String.join(" or ", refusedProfiles) + "; " + credentials
                     + ", and grant the permissions that the profile's manual page lists";
+        }
+        if (TlsPortGuard.USES_TLS.equals(scrape.cause())) {
+            return TlsPortGuard.USES_TLS.message();
         }
         String unknown =
                 "no built-in profile matches; check the port and path, wait until the member has started, or write a custom profile";

@@ -2,6 +2,7 @@ package io.quorumwatch.source.logs;
 
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Requests;
+import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientRequest;
@@ -25,8 +26,8 @@ record GatewayAddress(URI url, String unit, Access access) {
             Pattern.compile(".*\\.(service|socket|device|mount|automount|swap|target|path|timer|slice|scope)");
 
     /** The last two entries, since with a negative skip the server counts its position past the end as one. */
-    Future<HttpClientRequest> last(Requests requests) {
-        return request(requests, "", ":-1:2");
+    Future<HttpClientRequest> last(Requests requests, TlsPortGuard tlsPorts) {
+        return request(requests, tlsPorts, "", ":-1:2");
     }
 
     /**
@@ -34,11 +35,12 @@ record GatewayAddress(URI url, String unit, Access access) {
      * follows the cursor's entry the server does not skip it, and when it is gone it would skip another. The cursor is sent alone
      * because systemd 256 and later reject a skip without a count.
      */
-    Future<HttpClientRequest> follow(Requests requests, @Nullable String cursor) {
-        return request(requests, "follow&", cursor);
+    Future<HttpClientRequest> follow(Requests requests, TlsPortGuard tlsPorts, @Nullable String cursor) {
+        return request(requests, tlsPorts, "follow&", cursor);
     }
 
-    private Future<HttpClientRequest> request(Requests requests, String mode, @Nullable String range) {
+    private Future<HttpClientRequest> request(
+            Requests requests, TlsPortGuard tlsPorts, String mode, @Nullable String range) {
         String name = TYPED.matcher(unit).matches() ? unit : unit + ".service";
         URI entries = URI.create(url + (url.getRawQuery() == null ? "?" : "&") + mode + "_SYSTEMD_UNIT="
                 + URLEncoder.encode(name, StandardCharsets.UTF_8));
@@ -46,6 +48,9 @@ record GatewayAddress(URI url, String unit, Access access) {
         if (range != null) {
             options.putHeader("Range", "entries=" + range);
         }
-        return requests.open(Endpoint.of(entries, access), options);
+        Endpoint endpoint = Endpoint.of(entries, access);
+        return tlsPorts.check(endpoint)
+                .compose(tested -> requests.open(endpoint, options))
+                .onSuccess(request -> tlsPorts.observe(endpoint, request));
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.source.logs;
 
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Requests;
+import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
@@ -36,6 +37,7 @@ final class GatewayFollower implements LogFollower {
     private static final long MOST_LAST_BYTES = 4L * EntryStream.LONGEST_ENTRY;
 
     private final Requests requests;
+    private final TlsPortGuard tlsPorts;
     private final GatewayAddress address;
     private final FollowState state;
     private final Retry retry;
@@ -46,6 +48,7 @@ final class GatewayFollower implements LogFollower {
 
     GatewayFollower(Vertx vertx, HttpClientAgent client, AgentClock clock, GatewayAddress address, Listener listener) {
         requests = new Requests(client, new AccessFiles(vertx.fileSystem(), CONNECTING));
+        tlsPorts = new TlsPortGuard(vertx, requests, ANSWERING, requests::connect);
         this.address = address;
         state = new FollowState(listener);
         Timers timers = Timers.of(vertx);
@@ -69,13 +72,13 @@ final class GatewayFollower implements LogFollower {
     }
 
     private void askForLast() {
-        ask(address.last(requests), MOST_LAST_BYTES, ANSWERING, new LastEntries());
+        ask(address.last(requests, tlsPorts), MOST_LAST_BYTES, ANSWERING, new LastEntries());
         overdue = () -> lost(LossReason.TIMEOUT, "no response within " + ANSWERING.toSeconds() + " s");
     }
 
     private void follow() {
         entries.restart();
-        ask(address.follow(requests, entries.cursor()), MOST_BYTES, SILENCE, new NewEntries());
+        ask(address.follow(requests, tlsPorts, entries.cursor()), MOST_BYTES, SILENCE, new NewEntries());
         overdue = this::askForLast;
     }
 

@@ -6,6 +6,7 @@ import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.OwnCertificates;
 import io.quorumwatch.client.Requests;
+import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.DiscoverConfig;
@@ -28,6 +29,8 @@ import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +84,11 @@ final class Connector {
     final AccessFiles access;
     final OwnCertificates ownCertificates;
     final Requests requests;
+    final TlsPortGuard tlsPorts;
+
+    /** The hosts and ports that have asked for a password that is sent only on demand. */
+    private final Set<String> passwordDemands;
+
     private final Duration timeout;
     private final ScrapeSettings settings;
     private final String accept;
@@ -115,6 +123,8 @@ final class Connector {
                 new PoolOptions().setCleanerPeriod(NEVER_CLEANS));
         this.requests = new Requests(client, access);
         this.addresses = new MemberAddresses(vertx, client);
+        this.tlsPorts = new TlsPortGuard(vertx, requests, timeout, this::connect);
+        this.passwordDemands = ConcurrentHashMap.newKeySet();
     }
 
     private Connector(Connector shared, String accept) {
@@ -129,6 +139,8 @@ final class Connector {
         this.client = shared.client;
         this.requests = shared.requests;
         this.addresses = shared.addresses;
+        this.tlsPorts = shared.tlsPorts;
+        this.passwordDemands = shared.passwordDemands;
     }
 
     /** A client caches only 256 TLS contexts, so clusters that each have their own certificates must not share one. */
@@ -165,9 +177,24 @@ final class Connector {
                 : Future.succeededFuture(failure);
     }
 
-    /** Connects for scrapes. */
-    Future<Opened> open(Endpoint endpoint) {
-        return open(endpoint, defaults()).map(opened -> {
+    /** Records a 401. Returns whether the endpoint gets its password only on demand, as it does from now on. */
+    boolean onUnauthorized(Endpoint endpoint) {
+        boolean onDemand = hasPasswordOnDemand(endpoint);
+        if (onDemand) {
+            passwordDemands.add(endpoint.authority());
+        }
+        return onDemand;
+    }
+
+    private static boolean hasPasswordOnDemand(Endpoint endpoint) {
+        return !endpoint.tls()
+                && endpoint.access().basicUser() != null
+                && endpoint.access().client().passwordOnDemand();
+    }
+
+    /** Connects for scrapes. {@code onPortTested} runs if the connection first had to wait for the {@link TlsPortGuard}. */
+    Future<Opened> open(Endpoint endpoint, Runnable onPortTested) {
+        return open(endpoint, defaults(), onPortTested).map(opened -> {
             SocketAddress peer = opened.connection().remoteAddress();
             String encoding = compression.acceptedEncoding(endpoint, peer == null ? null : peer.hostAddress());
             opened.request().putHeader(HttpHeaders.ACCEPT_ENCODING, encoding);
@@ -177,7 +204,7 @@ final class Connector {
 
     /** Connects for a probe or a check, which is a client and not a scraper. */
     Future<HttpSession.Connection> openForSession(Endpoint endpoint) {
-        return open(endpoint, sessionDefaults())
+        return open(endpoint, sessionDefaults(), () -> {})
                 .map(opened -> new HttpSession.Connection(opened.connection(), opened.request(), null));
     }
 
@@ -200,17 +227,26 @@ final class Connector {
         return Future.failedFuture(new ConnectException("the pod has no address"));
     }
 
-    private Future<Opened> open(Endpoint endpoint, RequestOptions defaults) {
+    private Future<Opened> open(Endpoint endpoint, RequestOptions defaults, Runnable onPortTested) {
         if (endpoint.host().isEmpty()) {
             return noAddress();
         }
-        return requests.prepare(endpoint, defaults).compose(request -> {
-            // A proxy resolves the member's name itself.
-            Future<HttpClientConnection> connected = endpoint.access().client().proxy() == null
-                    ? addresses.connect(request, endpoint.host(), endpoint.port())
-                    : requests.connect(endpoint, request);
-            return connected.map(connection -> opened(connection, request));
-        });
+        Future<Void> plain = tlsPorts.check(endpoint);
+        return (plain.isComplete() ? plain : plain.onSuccess(tested -> onPortTested.run()))
+                .compose(tested -> requests.prepare(endpoint, defaults))
+                .compose(request -> {
+                    if (hasPasswordOnDemand(endpoint) && !passwordDemands.contains(endpoint.authority())) {
+                        request.removeHeader(HttpHeaders.AUTHORIZATION);
+                    }
+                    return connect(endpoint, request).map(connection -> opened(connection, request));
+                });
+    }
+
+    /** A proxy resolves the member's name itself. */
+    private Future<HttpClientConnection> connect(Endpoint endpoint, RequestOptions request) {
+        return endpoint.access().client().proxy() == null
+                ? addresses.connect(request, endpoint.host(), endpoint.port())
+                : requests.connect(endpoint, request);
     }
 
     private static Opened opened(HttpClientConnection connection, RequestOptions request) {

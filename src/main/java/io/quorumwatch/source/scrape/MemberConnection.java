@@ -34,6 +34,7 @@ final class MemberConnection {
 
     private static final RequestFailure CANCELLED = RequestFailure.of(ScrapeFailure.INTERNAL);
     private static final int BAD_REQUEST = 400;
+    private static final int UNAUTHORIZED = 401;
 
     private final Endpoint target;
     private final @Nullable Inquiry inquiry;
@@ -51,6 +52,7 @@ final class MemberConnection {
     private boolean connecting;
     private boolean closed;
     private boolean everAccepted;
+    private Duration timeout = Duration.ZERO;
 
     /** Whether the last attempt to connect found no host. */
     private boolean unreached;
@@ -91,8 +93,8 @@ final class MemberConnection {
     }
 
     /**
-     * Sends the request. It is retried once if a reused connection turns out to be closed, or to have outdated credentials. The future
-     * never fails.
+     * Sends the request. It is retried once if a reused connection turns out to be closed, or to have outdated credentials, and if the
+     * server asks for a password that was withheld. The future never fails.
      *
      * @param suspect also retry on a new connection: a dying process may still accept one, and reset it at once
      */
@@ -102,14 +104,23 @@ final class MemberConnection {
             return Future.succeededFuture(new Fetched(0, Page.EMPTY, null, 0, CANCELLED));
         }
         boolean mayRetry = suspect || open != null;
+        this.timeout = timeout;
         deadline.setIn(timeout);
         return attempt(body)
-                .compose(first ->
-                        mayRetry && (first.closedWithoutResponse() || first.failedWith(ScrapeFailure.UNAUTHORIZED))
-                                ? attempt(body)
-                                : Future.succeededFuture(first))
+                .compose(first -> demandsPassword(first)
+                                || (mayRetry
+                                        && (first.closedWithoutResponse()
+                                                || first.failedWith(ScrapeFailure.UNAUTHORIZED)))
+                        ? attempt(body)
+                        : Future.succeededFuture(first))
                 .andThen(ended -> deadline.cancel())
                 .compose(this::refineFailure);
+    }
+
+    private boolean demandsPassword(Fetched fetched) {
+        return fetched.status() == UNAUTHORIZED
+                && !sentHeaders.contains(HttpHeaders.AUTHORIZATION)
+                && connector.onUnauthorized(target);
     }
 
     /** Whether the next request must first complete a TLS handshake. */
@@ -129,6 +140,7 @@ final class MemberConnection {
     void close() {
         closed = true;
         fail(CANCELLED);
+        connector.tlsPorts.forget(target);
         disconnect();
     }
 
@@ -140,9 +152,16 @@ final class MemberConnection {
         } else if (!connecting) {
             // Connecting may outlast this request. It then serves the next, so that attempts never pile up.
             connecting = true;
-            var unused = connector.open(target).onComplete(this::onConnected, this::onConnectFailed);
+            var unused =
+                    connector.open(target, this::restartDeadline).onComplete(this::onConnected, this::onConnectFailed);
         }
         return exchange.result().map(review).andThen(ended -> onEnded(ended.result(), exchange.response()));
+    }
+
+    private void restartDeadline() {
+        if (current != null) {
+            deadline.setIn(timeout);
+        }
     }
 
     private void onConnected(Connector.Opened opened) {
@@ -181,7 +200,8 @@ final class MemberConnection {
     private void onTimeout() {
         // With TLS, the server may have accepted the connection and hang in the handshake.
         // Only the end of an attempt tells, so the previous attempt stands for this one.
-        fail(connecting && (unreached || !target.tls()) ? connectTimeout : RequestFailure.TIMEOUT);
+        boolean unconnected = connecting && (unreached || !target.tls()) && !connector.tlsPorts.awaitsResponse(target);
+        fail(unconnected ? connectTimeout : RequestFailure.TIMEOUT);
     }
 
     private void onEnded(Fetched fetched, @Nullable HttpClientResponse response) {
@@ -194,7 +214,10 @@ final class MemberConnection {
         } else if (response != null && inquiry != null) {
             inquiry.refused(fetched.status(), response.getHeader("Retry-After"));
         }
-        if (fetched.failure() != null) {
+        if (fetched.status() == BAD_REQUEST || fetched.closedWithoutResponse()) {
+            connector.tlsPorts.forget(target);
+        }
+        if (fetched.failure() != null || demandsPassword(fetched)) {
             disconnect();
         } else if (response != null && HttpSession.announcesClose(response)) {
             open = null;

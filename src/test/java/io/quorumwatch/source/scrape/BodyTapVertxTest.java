@@ -32,7 +32,7 @@ class BodyTapVertxTest {
         Connector connector = ScrapeFixture.connector(vertx, Duration.ofSeconds(5));
         Promise<Bodies> asked = Promise.promise();
         vertx.runOnContext(ignored -> connector
-                .open(Endpoint.of(Objects.requireNonNull(member.metrics()), member.access()))
+                .open(Endpoint.of(Objects.requireNonNull(member.metrics()), member.access()), () -> {})
                 .compose(BodyTapVertxTest::ask)
                 .onComplete(asked));
 

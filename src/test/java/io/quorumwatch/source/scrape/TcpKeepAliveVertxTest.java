@@ -31,7 +31,8 @@ class TcpKeepAliveVertxTest {
         Endpoint target = Endpoint.of(Objects.requireNonNull(member.metrics()), member.access());
         Connector connector = ScrapeFixture.connector(vertx, Duration.ofMinutes(1));
 
-        Connector.Opened opened = await(OnContext.run(vertx.getOrCreateContext(), () -> connector.open(target)));
+        Connector.Opened opened =
+                await(OnContext.run(vertx.getOrCreateContext(), () -> connector.open(target, () -> {})));
 
         var itself = (HttpClientConnection) opened.connection().exceptionHandler(ignored -> {});
         ChannelConfig socket = itself.channelHandlerContext().channel().config();
