@@ -103,11 +103,11 @@ public final class Deliveries {
     }
 
     /** Chooses the identity of an outage that this agent is the first to report. */
-    synchronized void identify(Outage outage, boolean besideLegacyAgents) {
+    synchronized void identify(Outage outage) {
         Instant earlierUntil = Stream.of(OutageIdentity.values())
                 .map(each -> lastDelivery(keyOf(each)))
                 .reduce(createdAt, Instants::later);
-        shareIdentity(outage, OutageIdentity.choose(outage, earlierUntil, besideLegacyAgents));
+        shareIdentity(outage, OutageIdentity.choose(outage, earlierUntil));
     }
 
     private static String keyOf(OutageIdentity identity) {

@@ -264,9 +264,7 @@ final class SharedCluster {
         Outage outage = current == null ? null : SharedOutage.openIn(current.incident());
         Outage earlier = before == null ? null : Outage.of(before.incident());
         if (outage != null && (earlier == null || !earlier.alertStart().equals(outage.alertStart()))) {
-            deliveries.identify(
-                    outage,
-                    agents.values().stream().anyMatch(agent -> OutageIdentity.isLegacyVersion(agent.version())));
+            deliveries.identify(outage);
         }
     }
 

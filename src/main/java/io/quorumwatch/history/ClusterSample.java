@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * What an agent knows of one cluster at one moment.
  *
- * @param source the agent of an older release that reports the periods; empty if this agent watches the cluster
  * @param periods the recent periods of service, which replace those that were sampled before
  * @param state null unless this agent watches the cluster
  * @param disputed whether another agent, which sees more of the cluster, has proof of service
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param incident the open incident
  */
 public record ClusterSample(
-        String source,
         List<Period> periods,
         @Nullable ClusterState state,
         boolean disputed,

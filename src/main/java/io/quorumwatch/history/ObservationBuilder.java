@@ -28,7 +28,6 @@ final class ObservationBuilder {
     private static final Duration HEALTH_RETENTION = Duration.ofDays(1);
 
     private final String id = UUID.randomUUID().toString();
-    private final String source;
     private final long notBefore;
     private final Map<Kind, List<Span>> spans = new EnumMap<>(Kind.class);
     private final MemberEvents members;
@@ -43,14 +42,9 @@ final class ObservationBuilder {
      * @param notBefore earlier times are of another clock
      * @param known what the record has so far
      */
-    ObservationBuilder(String source, long notBefore, List<MemberEvent> known) {
-        this.source = source;
+    ObservationBuilder(long notBefore, List<MemberEvent> known) {
         this.notBefore = notBefore;
         members = new MemberEvents(known);
-    }
-
-    String source() {
-        return source;
     }
 
     /** Whether the sample would add nothing: it repeats the latest one of a steady cluster, and no span grows with time alone. */
@@ -79,9 +73,6 @@ final class ObservationBuilder {
         boolean down = !periods.isEmpty() && periods.get(periods.size() - 1).kind() == ServiceTimeline.Kind.DOWN;
         extendIf(down && sample.disputed(), Span.of(Kind.DISPUTED, from, until));
         extendIf(sample.planned(), Span.of(Kind.PLANNED, from, until));
-        extendIf(
-                status == ObservedStatus.READY && periods.isEmpty() && !source.isEmpty(),
-                Span.of(Kind.READY, from, until));
         extendIf(status == ObservedStatus.AFFECTED, Span.of(Kind.AFFECTED, from, until));
         extendIf(status == ObservedStatus.NOT_READY, Span.of(Kind.NOT_READY, from, until));
         Incident incident = sample.incident();

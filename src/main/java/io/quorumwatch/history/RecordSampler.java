@@ -111,8 +111,7 @@ public final class RecordSampler {
             Map.Entry<String, ObservationBuilder> entry = entries.next();
             String cluster = entry.getKey();
             ObservationBuilder builder = entry.getValue();
-            ClusterSample sample = samples.get(cluster);
-            if (sample == null || !sample.source().equals(builder.source())) {
+            if (!samples.containsKey(cluster)) {
                 entries.remove();
                 statuses.remove(cluster);
                 if (!records.record(cluster).observations().isEmpty()) {
@@ -126,7 +125,7 @@ public final class RecordSampler {
         ObservationBuilder builder = observations.get(cluster);
         if (builder == null) {
             builder = new ObservationBuilder(
-                    sample.source(), notBefore, records.view(cluster, now).events());
+                    notBefore, records.view(cluster, now).events());
             observations.put(cluster, builder);
         }
         if (builder.hasRecorded(sample, status, now)) {

@@ -16,30 +16,20 @@ import org.jspecify.annotations.Nullable;
  * the same result, because a pager would merge the two.
  */
 public enum OutageIdentity {
-    /** Whatever an agent before 0.10.0 sends, which is no time at all for most outages. */
+    /** That of an open alert which a release before 0.10.0 stored. For most outages it has no time at all. */
     LEGACY,
     MINUTE,
     TEN_SECONDS,
     /** It is rounded up, so that it differs from every rounding of an earlier start. */
     NEXT_SECOND;
 
-    private static final Pattern LEGACY_VERSIONS = Pattern.compile("0\\.\\d\\.");
-
-    /** Whether an agent of this version knows only {@link #LEGACY}. */
-    public static boolean isLegacyVersion(String version) {
-        return LEGACY_VERSIONS.matcher(version).lookingAt();
-    }
 
     /**
      * Returns the coarsest identity that no earlier alert can have.
      *
      * @param earlierUntil when the previous alert began, or when the agent started if that is later: it may have lost its record of one
-     * @param besideLegacyAgents whether a connected agent knows only {@link #LEGACY}, so that any other identity would page twice
      */
-    public static OutageIdentity choose(Outage outage, Instant earlierUntil, boolean besideLegacyAgents) {
-        if (besideLegacyAgents) {
-            return LEGACY;
-        }
+    public static OutageIdentity choose(Outage outage, Instant earlierUntil) {
         Instant taken = earlierUntil.plusSeconds(1);
         return Stream.of(MINUTE, TEN_SECONDS)
                 .filter(each -> Objects.requireNonNull(each.timeOf(outage)).isAfter(taken))

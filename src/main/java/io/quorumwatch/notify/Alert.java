@@ -28,7 +28,6 @@ import org.jspecify.annotations.Nullable;
  * @param shared the agent's labels when the alert opened. They are part of its identity, so it keeps them to its end
  * @param revision increases with every change that needs a notification
  * @param firedAt the time of the incident change behind the latest firing revision
- * @param extended whether it reports something that the 80e2604b release does not: a fall in severity, or a fault that outlasted a window
  */
 public record Alert(
         String alias,
@@ -42,8 +41,13 @@ public record Alert(
         AlertLabels shared,
         @JsonProperty("advice") News news,
         long revision,
-        Instant firedAt,
-        boolean extended) {
+        Instant firedAt) {
+
+    /** 0.13.0 takes a stored alert without this field for damaged, so a rollback needs it. */
+    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
+    boolean extended() {
+        return true;
+    }
 
     /** Stands for an alert that may be open at the receiver although this agent has no record of it. */
     public static Alert assumed(ClusterContext context, Channel channel, Incident content, Instant firedAt) {
@@ -60,8 +64,7 @@ public record Alert(
                 context.shared(),
                 News.NONE,
                 0,
-                firedAt,
-                false);
+                firedAt);
     }
 
     public Channel channel() {
@@ -118,11 +121,10 @@ public record Alert(
     }
 
     /** Returns this alert as it reports a later state of its incident, in the same revision. */
-    Alert reporting(Incident latest, Map<String, String> clusterLabels, boolean isExtended) {
+    Alert reporting(Incident latest, Map<String, String> clusterLabels) {
         return copy(next -> {
             next.content = latest;
             next.labels = clusterLabels;
-            next.extended = isExtended;
         });
     }
 
@@ -154,8 +156,7 @@ public record Alert(
                 copy.shared,
                 copy.news,
                 copy.revision,
-                copy.firedAt,
-                copy.extended);
+                copy.firedAt);
     }
 
     /** The components that can change. */
@@ -173,6 +174,5 @@ public record Alert(
         News news = Alert.this.news;
         long revision = Alert.this.revision;
         Instant firedAt = Alert.this.firedAt;
-        boolean extended = Alert.this.extended;
     }
 }

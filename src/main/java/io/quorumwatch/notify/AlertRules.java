@@ -150,14 +150,9 @@ public record AlertRules(
     }
 
     private Alert firing(Alert previous, Incident content, boolean first) {
-        Incident before = previous.content();
-        boolean extended = previous.extended()
-                || (!first
-                        && (content.severity().compareTo(before.severity()) < 0
-                                || NewsRule.leftWindow(before, content)));
         // A cluster that is being removed has lost its labels, and its alert must keep them.
         Map<String, String> labels = context.conditions().plan() == null ? previous.labels() : context.labels();
-        Alert next = previous.reporting(content, labels, extended);
+        Alert next = previous.reporting(content, labels);
         return next.withNews(receiver.newsRule().statements(first ? null : previous, next, incident, context));
     }
 

@@ -26,26 +26,6 @@ public interface DeliveryGate {
         return true;
     }
 
-    /** Whether an agent before 0.5.0 is connected, which sends an outage as part of the on-call alert. */
-    default boolean hasAgentsWithoutOutageAlerts() {
-        return false;
-    }
-
-    /** Whether an agent before 0.6.0 is connected, which derives the identity of an outage alert from its own deliveries. */
-    default boolean hasAgentsWithoutOutageIdentity() {
-        return false;
-    }
-
-    /** Whether an agent before 0.9.0 is connected. It sends no label {@code alert_episode}. */
-    default boolean hasEarlierReleases() {
-        return false;
-    }
-
-    /** Whether an agent before 0.10.0 is connected. It gives most outages the same key and labels, and repeats no page. */
-    default boolean hasAgentsThatReuseOutageKeys() {
-        return false;
-    }
-
     /** Returns the identity that the fleet has given this outage, or null. */
     default @Nullable OutageIdentity identityOf(String cluster, Outage outage) {
         return null;

@@ -18,8 +18,8 @@ public interface DeliveryProtocol {
         return alert;
     }
 
-    /** Returns the {@link Alert#outageStart} that agents before 0.10.0 send for the incident's outage. */
-    default @Nullable Instant legacyOutageStart(OlderAgents older) {
+    /** Returns the {@link Alert#outageStart} of an outage that a release before 0.10.0 reported first. */
+    default @Nullable Instant legacyOutageStart(LegacyOutage legacy) {
         return null;
     }
 

@@ -30,7 +30,7 @@ final class OutageIdentities {
                 : gate.identityOf(cluster, outage);
         if (identity == null) {
             Instant earlierUntil = Instants.later(known == null ? null : known.alertStart(), startedAt);
-            identity = OutageIdentity.choose(outage, earlierUntil, gate.hasAgentsThatReuseOutageKeys());
+            identity = OutageIdentity.choose(outage, earlierUntil);
         }
         remember(alias, cluster, outage, identity);
         return identity;

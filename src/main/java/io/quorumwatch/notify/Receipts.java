@@ -14,16 +14,14 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A receipt is a key and the time of an incident change. {@code RECEIVER/CHANNEL/STATE} says that the channel's alert was delivered
  * in that state; the latest one is the receiver's state. The plain {@code RECEIVER} says that the whole change was delivered. Webhooks need
- * no other, and agents of the 80e2604b release know no other. {@code RECEIVER/resolved} is a webhook's latest resolution.
+ * no other. {@code RECEIVER/resolved} is a webhook's latest resolution.
  *
- * <p>{@code RECEIVER} is the {@link Receiver#id}. Earlier releases use the {@link Receiver#key}, which a reload can pass to another receiver.
- * Each receipt is also written under that key and marked as claimed, and only unclaimed ones are read from there.
+ * <p>{@code RECEIVER} is the {@link Receiver#id}.
  */
 public record Receipts(Receiver receiver, DeliveryGate gate) {
 
     private static final String RESOLVED = "resolved";
     private static final String WHOLE_CHANGE = "";
-    private static final String CLAIMED = "/claimed";
     private static final List<String> STATES = Stream.concat(
                     Stream.of(Severity.values()).map(Severity::word), Stream.of(RESOLVED))
             .toList();
@@ -114,15 +112,6 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
                         .isBefore(alert.content().openedAt());
     }
 
-    /** Whether an agent of the 80e2604b release may have delivered it. Those agents confirm every change, but send only some. */
-    public boolean coverByOlderAgent(Alert alert) {
-        Incident content = alert.content();
-        return !alert.extended()
-                && (!alert.resolved() || content.resolution() != null)
-                && lastDelivery(alert.cluster(), key(alert.channel(), RESOLVED)).isBefore(content.openedAt())
-                && coverWholeChange(alert);
-    }
-
     /** Records a delivery. One of this agent becomes the latest, even if the other side of a split has a later receipt. */
     public void add(Alert alert, boolean sentHere) {
         Channel channel = alert.channel();
@@ -182,19 +171,12 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
         return !lastDelivery(cluster, key).isBefore(change) && gate.isDelivered(cluster, receiver.id() + key, change);
     }
 
-    /** An earlier release's receipt for a shared URL may be another receiver's, and a repeated page is better than a lost one. */
     private Instant lastDelivery(String cluster, String key) {
-        Instant older = gate.lastDelivery(cluster, receiver.key() + key);
-        if (!receiver.sharesUrl() && older.isAfter(gate.lastDelivery(cluster, receiver.key() + key + CLAIMED))) {
-            share(cluster, key, older);
-        }
         return gate.lastDelivery(cluster, receiver.id() + key);
     }
 
     private void share(String cluster, String key, Instant change) {
         gate.delivered(cluster, receiver.id() + key, change);
-        gate.delivered(cluster, receiver.key() + key + CLAIMED, change);
-        gate.delivered(cluster, receiver.key() + key, change);
     }
 
     private static String key(Channel channel, String state) {

@@ -17,13 +17,12 @@ import org.jspecify.annotations.Nullable;
  * A configured receiver.
  *
  * @param id identifies it across a fleet and across reloads, whatever its position; contains no secret
- * @param key its name in the receipts and journals of earlier releases
- * @param sharesUrl whether another receiver has the same URL, in which case the key depends on their order
+ * @param key its name in the journals of earlier releases
  * @param source a fingerprint of its URL and secret settings, which identifies it when its routing changes
  * @param integration follows from the configuration, and so has no part in equality
  */
 public record Receiver(
-        String id, String key, boolean sharesUrl, String source, ReceiverConfig config, Integration integration) {
+        String id, String key, String source, ReceiverConfig config, Integration integration) {
 
     /** Returns the secret itself or the name of its file, for fingerprints only. */
     static String secret(ReceiverConfig config) {
@@ -103,7 +102,6 @@ public record Receiver(
         return other instanceof Receiver that
                 && id.equals(that.id)
                 && key.equals(that.key)
-                && sharesUrl == that.sharesUrl
                 && config.equals(that.config);
     }
 

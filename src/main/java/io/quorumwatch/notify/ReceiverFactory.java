@@ -16,14 +16,14 @@ final class ReceiverFactory {
     private ReceiverFactory() {}
 
     static Receiver create(String key, ReceiverConfig config) {
-        return create(key, key, false, config);
+        return create(key, key, config);
     }
 
-    static Receiver create(String id, String key, boolean sharesUrl, ReceiverConfig config) {
+    static Receiver create(String id, String key, ReceiverConfig config) {
         Integration integration = integration(config);
         String source = Signature.fingerprint(Objects.toString(config.urlFile(), config.url()) + " "
                 + Receiver.secret(config) + integration.address());
-        return new Receiver(id, key, sharesUrl, config.kind().key() + ":" + source, config, integration);
+        return new Receiver(id, key, config.kind().key() + ":" + source, config, integration);
     }
 
     static Receiver heartbeat(HeartbeatConfig config) {

@@ -54,11 +54,6 @@ final class ReceiverNames {
         for (ReceiverConfig config : configs) {
             String key = urlKey(config);
             int uses = keys.merge(key, 1, Integer::sum);
-            boolean sharesUrl = configs.stream()
-                            .map(ReceiverNames::urlKey)
-                            .filter(key::equals)
-                            .count()
-                    > 1;
             int position = settings.receivers().stream()
                             .filter(each -> each.kind() == config.kind())
                             .toList()
@@ -66,7 +61,7 @@ final class ReceiverNames {
                     + 1;
             String shown = ReceiverFactory.integration(config).displayName();
             entries.put(
-                    ReceiverFactory.create(id(config, configs), uses == 1 ? key : key + "-" + uses, sharesUrl, config),
+                    ReceiverFactory.create(id(config, configs), uses == 1 ? key : key + "-" + uses, config),
                     new Entry(
                             Receiver.server(config.url()),
                             config.kind().key(),

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import java.util.stream.Stream;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Outage;
 import java.time.Instant;
@@ -33,7 +34,7 @@ final class Reconciler {
         Outage outage = Outage.of(incident);
         boolean outageApart = outage != null
                 && channels.contains(Channel.OUTAGE)
-                && !olderAgents(incident, context).shareOnCallAlert(outage);
+                && !isInOnCallAlert(outage, context.alias());
         boolean outageOpen = openAlert(table.get(context.alias(), Channel.OUTAGE.key())) != null;
         AlertRules rules = new AlertRules(receiver, incident, context, outageApart, outageOpen);
         for (Channel channel : channels) {
@@ -139,19 +140,27 @@ final class Reconciler {
         return alert.withOutageStart(time != null ? time : legacyOutageStart(rules, open));
     }
 
-    /** An open alert keeps its identity until the outage's own changes, so that the last upgrade in a fleet wakes nobody. */
+    /** An open alert keeps its identity until the outage's own changes, so that an upgrade wakes nobody. */
     private @Nullable Instant legacyOutageStart(AlertRules rules, @Nullable Alert open) {
-        Instant start = protocol.legacyOutageStart(olderAgents(rules.incident(), rules.context()));
+        Instant start = protocol.legacyOutageStart(new LegacyOutage(rules.incident()));
         if (open == null) {
             return start;
         }
-        boolean unchanged = shared.gate().hasAgentsWithoutOutageIdentity()
-                || Objects.equals(start, protocol.legacyOutageStart(olderAgents(open.content(), rules.context())));
+        boolean unchanged =  Objects.equals(start, protocol.legacyOutageStart(new LegacyOutage(open.content())));
         return unchanged ? open.outageStart() : start;
     }
 
-    private OlderAgents olderAgents(Incident incident, ClusterContext context) {
-        return new OlderAgents(shared.gate(), table.of(context.alias()), incident, context.conditions());
+    /** Releases before 0.5.0 stored an outage as part of the on-call alert. It stays in the alert in which it began. */
+    private boolean isInOnCallAlert(Outage outage, String alias) {
+        return outage.open()
+                && openAlerts(alias, Channel.OUTAGE).findAny().isEmpty()
+                && openAlerts(alias, Channel.ON_CALL).anyMatch(alert -> Outages.pages(alert.content()));
+    }
+
+    private Stream<Alert> openAlerts(String alias, Channel channel) {
+        return table.of(alias).stream()
+                .map(each -> each.alert)
+                .filter(alert -> !alert.resolved() && alert.channel().equals(channel));
     }
 
     private static @Nullable Alert openAlert(@Nullable Delivery delivery) {

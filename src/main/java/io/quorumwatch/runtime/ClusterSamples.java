@@ -87,24 +87,15 @@ final class ClusterSamples {
     }
 
     private @Nullable ClusterSample sample(String name, Instant now) {
-        FleetView.Watcher other = shownPeer(name);
         ClusterSnapshot own = local.cluster(name);
-        if (own != null) {
+        if (own == null) {
+ return null;
+ }
+        FleetView.Watcher other = shownPeer(name);
             ServiceTimeline timeline = own.state().timeline();
             boolean disputed = timeline.isDown() && other != null && serves(other, now) && hasFreshScrapes(name, other);
             return new ClusterSample(
-                    "", timeline.counted(), own.state(), disputed, isPlanned(name, now), incidents.open(name));
-        }
-        if (other == null || SummaryTimeline.sharesRecord(other.summary())) {
-            return null;
-        }
-        return new ClusterSample(
-                other.agent(),
-                SummaryTimeline.decode(other.summary(), now),
-                null,
-                false,
-                isPlanned(name, now),
-                incidents.open(name));
+                    timeline.counted(), own.state(), disputed, isPlanned(name, now), incidents.open(name));
     }
 
     /** The agent whose health is shown, unless it is this one. Among agents that see as much, that is the most pessimistic. */

@@ -14,9 +14,6 @@ import org.jspecify.annotations.Nullable;
 /** Lets the notifier send only what no other agent has delivered. */
 record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
 
-    private static final Pattern BEFORE_OUTAGE_ALERTS = Pattern.compile("0\\.[0-4]\\.");
-    private static final Pattern BEFORE_OUTAGE_IDENTITY = Pattern.compile("0\\.[0-5]\\.");
-    private static final Pattern EARLIER_RELEASES = Pattern.compile("0\\.[0-8]\\.");
 
     @Override
     public boolean handles(String cluster) {
@@ -34,26 +31,6 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
     }
 
     @Override
-    public boolean hasAgentsWithoutOutageAlerts() {
-        return hasAgentsOf(BEFORE_OUTAGE_ALERTS);
-    }
-
-    @Override
-    public boolean hasAgentsWithoutOutageIdentity() {
-        return hasAgentsOf(BEFORE_OUTAGE_IDENTITY);
-    }
-
-    @Override
-    public boolean hasEarlierReleases() {
-        return hasAgentsOf(EARLIER_RELEASES);
-    }
-
-    @Override
-    public boolean hasAgentsThatReuseOutageKeys() {
-        return fleet.view().agents().stream().anyMatch(agent -> OutageIdentity.isLegacyVersion(agent.version()));
-    }
-
-    @Override
     public @Nullable OutageIdentity identityOf(String cluster, Outage outage) {
         Deliveries deliveries = fleet.deliveries(cluster);
         return deliveries == null ? null : deliveries.identityOf(outage);
@@ -65,11 +42,6 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
         if (deliveries != null) {
             deliveries.shareIdentity(outage, identity);
         }
-    }
-
-    private boolean hasAgentsOf(Pattern versions) {
-        return fleet.view().agents().stream()
-                .anyMatch(agent -> versions.matcher(agent.version()).lookingAt());
     }
 
     @Override

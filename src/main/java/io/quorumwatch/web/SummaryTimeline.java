@@ -12,12 +12,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The latest periods of service in a {@link ClusterSummary}. Release 0.6.0 shares no other history, and reads no other. */
+/** The latest periods of service in a {@link ClusterSummary}. */
 public final class SummaryTimeline {
 
     /** The start of each period in epoch seconds. It has no end time, so that it changes only with the service. */
     private static final String PERIODS = "timeline";
 
+    /** Without it, a 0.13.0 peer would record this agent's history a second time. */
     private static final String SHARES_RECORD = "shares_record";
 
     /** More than begin, or are corrected, between two samples. */
@@ -41,12 +42,7 @@ public final class SummaryTimeline {
         summary.remove(SHARES_RECORD);
     }
 
-    /** Whether the summary's agent sends its own observations. */
-    public static boolean sharesRecord(JsonObject summary) {
-        return summary.containsKey(SHARES_RECORD);
-    }
-
-    /** Oldest first; the last lasts until now. An agent before 0.6.0 sends none. */
+    /** Oldest first; the last lasts until now. */
     public static List<Period> decode(JsonObject summary, Instant now) {
         NavigableMap<Instant, Kind> starts = new TreeMap<>();
         summary.getJsonObject(PERIODS, new JsonObject())

@@ -48,9 +48,9 @@ class RecordSamplerTest {
     void aSteadyClusterIsRecordedOncePerStateUnlessItsHealthIsImpaired() {
         ClusterState state = Case.etcd(3).passes(60).state();
         Instant now = state.reading().answeredAt();
-        ClusterSample sample = new ClusterSample("", state.timeline().counted(), state, false, false, null);
-        ClusterSample planned = new ClusterSample("", sample.periods(), state, false, true, null);
-        ObservationBuilder builder = new ObservationBuilder("", 0, List.of());
+        ClusterSample sample = new ClusterSample(state.timeline().counted(), state, false, false, null);
+        ClusterSample planned = new ClusterSample(sample.periods(), state, false, true, null);
+        ObservationBuilder builder = new ObservationBuilder(0, List.of());
         assertThat(builder.hasRecorded(sample, ObservedStatus.READY, now)).isFalse();
 
         assertThat(builder.add(sample, ObservedStatus.READY, now, now)).isTrue();

@@ -32,15 +32,6 @@ class FleetDeliveryTest {
         world.advance(35);
     }
 
-    /** An agent of the released version confirms each change, whether or not it has sent it. */
-    private void fireWithReleasedNotifier(IncidentCondition... conditions) {
-        world.fire("kv", conditions);
-        ReceiverNames.of(world.settings())
-                .keySet()
-                .forEach(each -> world.receipts.put(List.of("kv", each.key()), world.time.wall()));
-        world.advance(20);
-    }
-
     @Test
     void eachChangeIsSentOnceButEveryAgentPostsToAlertmanager() {
         fire(WARNING);
@@ -153,28 +144,6 @@ class FleetDeliveryTest {
     }
 
     @Test
-    void aReleasedAgentsReceiptForASharedUrlCostsNoPage() {
-        world.configure(service("a"));
-        fireWithReleasedNotifier(OUTAGE);
-        assertThat(pagedServices()).isEmpty();
-
-        world.configure(service("b"), service("a"));
-        world.advance(60);
-
-        assertThat(pagedServices()).containsExactly("b");
-    }
-
-    @Test
-    void releasedAgentsFindTheReceiptsUnderTheirKeys() {
-        world.configure(service("a"), service("b"));
-        fire(OUTAGE);
-
-        String key = "pagerduty.test#" + Integer.toHexString("http://pagerduty.test/".hashCode() & 0xffff);
-        assertThat(world.receipts)
-                .containsKeys(List.of("kv", key + "/on-call/page"), List.of("kv", key + "-2/on-call/page"));
-    }
-
-    @Test
     void anIncidentThatEndsBeforeAnyAgentMayNotifyIsNotAnnouncedAsResolved() {
         world.agents.forEach(each -> each.current = false);
         fire(WARNING);
@@ -215,20 +184,6 @@ class FleetDeliveryTest {
 
         assertThat(world.receivers).allSatisfy(each -> assertThat(each.news()).doesNotContain("kv resolved"));
         assertThat(world.pagerDuty.open()).hasSize(1);
-    }
-
-    @Test
-    void aNewAgentSendsOnlyWhatAReleasedOneLeavesOut() {
-        fireWithReleasedNotifier(WARNING);
-        fireWithReleasedNotifier(OUTAGE, WARNING);
-        assertThat(once).allSatisfy(each -> assertThat(each.news()).isEmpty());
-
-        fireWithReleasedNotifier(WARNING);
-        world.advance((int) NewsRule.CONFIRMATION.toSeconds());
-        fireWithReleasedNotifier(OUTAGE, WARNING);
-        assertThat(world.pagerDuty.news()).containsExactly("kv resolved", "kv page");
-        assertThat(world.slack.news()).containsExactly("kv warning", "kv page");
-        assertThat(world.webhook.news()).isEmpty();
     }
 
     @Test

@@ -39,24 +39,6 @@ class OutageAlertTest {
     }
 
     @Test
-    void besideAReleasedAgentARepeatedOutageHasTheLabelsThatItWouldUse() {
-        world.releasedAgent = true;
-        world.fire("kv", page("cluster-not-ready"));
-        world.advance(60);
-        world.recover("kv");
-        world.advance(180);
-        world.fire("kv", page("cluster-not-ready"));
-        world.advance(2);
-
-        assertThat(world.alertmanager.open())
-                .singleElement()
-                .satisfies(
-                        alert -> assertThat(alert.json().getJsonObject("labels").getMap())
-                                .containsEntry("outage", "true")
-                                .containsEntry("outage_start", "2026-01-01T00:04:05Z"));
-    }
-
-    @Test
     void anEarlierPageStaysOpenDuringAndAfterTheOutage() {
         IncidentCondition earlier = page("crash-loop");
         world.fire("kv", earlier);
@@ -86,53 +68,6 @@ class OutageAlertTest {
         assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
         assertThat(keys()).hasSize(1);
         assertThat(person.byPagerDuty).hasSize(2);
-    }
-
-    @Test
-    void besideAnOlderAgentAnOutageKeepsTheKeyThatItWouldUse() {
-        world.olderAgents = true;
-        IncidentCondition[] outage = {page("quorum-lost"), page("cluster-not-ready")};
-        world.fire("kv", outage);
-        world.settle();
-        world.olderAgents = false;
-        world.fire("kv", outage);
-        world.settle();
-
-        assertThat(keys()).containsExactly("a quorumwatch/kv");
-        assertThat(person.byPagerDuty).hasSize(1);
-    }
-
-    @Test
-    void besideAnOlderAgentAnOutageStillNotifiesDuringAnotherPage() {
-        world.olderAgents = true;
-        IncidentCondition earlier = page("crash-loop");
-        world.fire("kv", earlier);
-        world.settle();
-        world.fire("kv", earlier, page("quorum-lost"), page("cluster-not-ready"));
-        world.settle();
-
-        assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::outage).containsExactly(false, true);
-    }
-
-    @Test
-    void theLastUpgradeInAFleetWakesNobody() {
-        world.releasedAgent = true;
-        world.fire("kv", page("cluster-not-ready"));
-        Instant start = world.time.wall();
-        Incident escalated =
-                world.open.get("kv").withOutage(Outage.starting(start, false).escalated(true, start));
-        world.publish(escalated);
-        world.settle();
-
-        world.releasedAgent = false;
-        world.publish(escalated);
-        world.settle();
-
-        assertThat(keys()).containsExactly("a quorumwatch/kv/outage");
-        assertThat(world.alertmanager.open())
-                .singleElement()
-                .matches(alert -> !alert.key().contains("outage_start"));
-        assertThat(person.byPagerDuty).hasSize(1);
     }
 
     @Test
@@ -178,12 +113,12 @@ class OutageAlertTest {
     @ValueSource(booleans = {true, false})
     void anOpenAlertKeepsItsIdentityAcrossARestartOrAnUpgrade(boolean upgrade) {
         world.advance(90);
-        world.releasedAgent = upgrade;
+        world.legacyOutage = upgrade;
         world.fire("kv", page("cluster-not-ready"));
         world.settle();
         List<String> before = keys();
 
-        world.releasedAgent = false;
+        world.legacyOutage = false;
         world.restart(world.agent());
         world.advance(400);
 

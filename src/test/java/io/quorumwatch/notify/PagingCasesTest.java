@@ -107,22 +107,6 @@ class PagingCasesTest {
         assertThat(episodes()).containsExactlyInAnyOrder("fault", "outage");
     }
 
-    @Test
-    void aFleetWithAReleasedAgentKeepsTheReleasedLabels() {
-        begin(1, 3, true, true);
-
-        world.beginOutage(C0);
-        world.run(60);
-
-        assertThat(receivers.alertmanager.open())
-                .singleElement()
-                .matches(alert -> !alert.key().contains("outage_start"));
-        assertThat(episodes())
-                .containsExactly(
-                        world.agents.stream().anyMatch(agent -> agent.notifier.link.resetsKeys) ? null : "outage");
-        assertThat(receivers.pagerDuty.open()).extracting(Message::key).containsExactly("a quorumwatch/c0/outage");
-    }
-
     @ParameterizedTest
     @CsvSource({"-10, 0", "10, 0", "0, -10", "0, 10"})
     void alertmanagerFiresAndResolvesOnTimeWhicheverClockIsWrong(int agentMinutes, int proxyMinutes) {

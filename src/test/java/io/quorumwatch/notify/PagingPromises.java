@@ -104,8 +104,6 @@ final class PagingPromises {
      * counts towards the limit, under any key.
      */
     void checkLastingOutage(String cluster, Instant since, int maxWakeUps) {
-        // An older agent reuses keys and labels, so a receiver's memory of an earlier alert can cover the outage.
-        boolean mayBeCovered = world.layout.releasedPeer() && faults(cluster).count() > 1;
         for (ModelReceiver receiver : world.working()) {
             boolean chat = !receiver.isPager();
             check(
@@ -114,7 +112,7 @@ final class PagingPromises {
                     "the outage is not open at " + receiver);
             if (wakesThePerson(receiver)) {
                 List<Page> wakeUps = wakeUps(receiver, cluster, since);
-                check(mayBeCovered || wakeUps.stream().anyMatch(Page::outage), cluster, receiver + " woke nobody");
+                check(wakeUps.stream().anyMatch(Page::outage), cluster, receiver + " woke nobody");
                 check(wakeUps.size() <= maxWakeUps, cluster, receiver + " woke " + wakeUps.size() + " times");
             }
         }

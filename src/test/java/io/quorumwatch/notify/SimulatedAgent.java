@@ -122,6 +122,10 @@ final class SimulatedAgent
         dispatcher = null;
     }
 
+    void store(StoredAlert alert) {
+ disk.put(alert.key(), alert);
+ }
+
     void wipe() {
         disk.clear();
     }
@@ -249,22 +253,10 @@ final class SimulatedAgent
     }
 
     @Override
-    public boolean hasAgentsWithoutOutageAlerts() {
-        return world.olderAgents;
-    }
-
-    @Override
-    public boolean hasAgentsWithoutOutageIdentity() {
-        return world.olderAgents || world.releasedAgent;
-    }
-
-    @Override
-    public boolean hasAgentsThatReuseOutageKeys() {
-        return hasAgentsWithoutOutageIdentity();
-    }
-
-    @Override
     public OutageIdentity identityOf(String cluster, Outage outage) {
+        if (world.legacyOutage) {
+ return OutageIdentity.LEGACY;
+ }
         return world.identities.get(List.of(cluster, outage.alertStart()));
     }
 

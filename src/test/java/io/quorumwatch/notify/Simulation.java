@@ -54,11 +54,8 @@ final class Simulation {
     /** The open incidents by cluster, as the journal has them. */
     final Map<String, Incident> open = new TreeMap<>();
 
-    /** Whether an agent before 0.5.0 is connected. */
-    boolean olderAgents;
-
-    /** Whether a 0.5.0 agent is connected. */
-    boolean releasedAgent;
+    /** Whether a peer shares the identity that a release before 0.10.0 gave the outage. */
+    boolean legacyOutage;
 
     int heartbeats;
     boolean heartbeatFails;

@@ -53,24 +53,6 @@ class ClusterSamplesTest {
         assertThat(records.view("acme", acme.now).outages()).isEmpty();
     }
 
-    @Test
-    void recordsForAWatcherOfAnOlderReleaseOnly() {
-        JsonObject summary = JsonObject.of("timeline", JsonObject.of(Long.toString(START.getEpochSecond()), "DOWN"));
-        FleetView.Watcher watcher = new FleetView.Watcher("old", true, false, HealthStatus.NOT_READY, summary);
-        FleetView.Cluster cluster = new FleetView.Cluster("acme", List.of("old"), "old", List.of(watcher));
-        FleetView view = new FleetView("new", 1, false, null, List.of(), new TreeMap<>(Map.of("acme", cluster)));
-        ClusterSamples samples =
-                samples(new FleetSources(new InMemoryFleet().join("new"), () -> view, () -> Map.of("acme", ACME)));
-        Instant now = START.plusSeconds(9);
-
-        assertThat(samples.at(now).get("acme"))
-                .returns("old", ClusterSample::source)
-                .returns(List.of(new Period(Kind.DOWN, START, now, "", null)), ClusterSample::periods);
-
-        summary.put("shares_record", true);
-        assertThat(samples.at(now)).isEmpty();
-    }
-
     @ParameterizedTest
     @CsvSource({"READY, false, true", "NOT_READY, true, true", "NOT_READY, false, false"})
     void onlyAPeerWithFreshScrapesDisputesDowntime(HealthStatus peer, boolean cutOff, boolean disputed) {

@@ -106,12 +106,6 @@ public final class AgentAddress {
             request.setHeader("Authorization", base.authorization);
         }
         HttpResponse<byte[]> response = send(request.build(), base);
-        if (token != null && base.authorization != null && demands(response, "Bearer")) {
-            // Agents before 0.7.0 read the token only from Authorization.
-            HttpResponse<byte[]> retried =
-                    send(request.setHeader("Authorization", "Bearer " + token).build(), base);
-            response = demands(retried, "Basic") ? response : retried;
-        }
         if (demands(response, "Basic")) {
             throw loginFailure(base);
         }

@@ -26,16 +26,15 @@ public final class StateDirectory implements AutoCloseable {
 
     private static final Logger logger = LoggerFactory.getLogger(StateDirectory.class);
 
-    /** Releases up to 0.6.0 lock each store separately, so all of their locks are needed to keep them out. */
-    private static final List<String> LOCKS =
-            List.of("journal.lock", "deliveries.lock", "cursors.lock", "history/lock");
+    /** Every release takes this lock, so its name must not change. */
+    private static final String LOCK = "journal.lock";
 
     private static final String DAMAGED = ".damaged-";
 
     private record FailedSave(String error, Runnable retry) {}
 
     private final Path path;
-    private final List<DirectoryLock> locks = new ArrayList<>();
+    private @Nullable DirectoryLock lock;
     private final Set<Path> folders = ConcurrentHashMap.newKeySet();
     private final Set<Path> awaitingCopy = ConcurrentHashMap.newKeySet();
     private final Map<Path, FailedSave> failedSaves = new ConcurrentSkipListMap<>();
@@ -70,17 +69,8 @@ public final class StateDirectory implements AutoCloseable {
         if (owned) {
             return;
         }
-        try {
-            for (String name : LOCKS) {
-                Path file = path.resolve(name);
-                locks.add(DirectoryLock.take(folderOf(file), String.valueOf(file.getFileName())));
-            }
-            owned = true;
-        } finally {
-            if (!owned) {
-                unlock();
-            }
-        }
+        lock = DirectoryLock.take(path, LOCK);
+        owned = true;
     }
 
     /**
@@ -186,8 +176,10 @@ public final class StateDirectory implements AutoCloseable {
 
     /** In reverse, so that an agent that gets the first lock also gets the others. */
     private void unlock() throws IOException {
-        while (!locks.isEmpty()) {
-            locks.remove(locks.size() - 1).close();
+        DirectoryLock held = lock;
+ lock = null;
+ if (held != null) {
+ held.close();
         }
     }
 

@@ -13,7 +13,7 @@ import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.LateAlerts.Hold;
 import io.quorumwatch.notify.Notification;
-import io.quorumwatch.notify.OlderAgents;
+import io.quorumwatch.notify.LegacyOutage;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.Reason;
 import io.quorumwatch.notify.Transport;
@@ -72,8 +72,8 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     }
 
     @Override
-    public @Nullable Instant legacyOutageStart(OlderAgents older) {
-        return older.timeInLabels();
+    public @Nullable Instant legacyOutageStart(LegacyOutage legacy) {
+        return legacy.timeInLabels();
     }
 
     /** An alert without a record expires. */

@@ -18,12 +18,12 @@ record LabelSets(AlertTable table, Receipts receipts) {
     private static final String ENDED_FAULT_START = "ended-fault-start";
     private static final String EPISODE_LABEL = "episode-label";
 
-    /** Only a new label set gains the episode label, and only if every agent would add it. Otherwise Alertmanager would notify again. */
+    /** Only a new label set gains the episode label. On an open alert, it would make Alertmanager notify again. */
     Alert labelled(@Nullable Delivery delivery, Alert next) {
         boolean open = delivery != null
                 && !delivery.isUnannounced()
                 && labelSet(delivery.alert()).equals(labelSet(next));
-        return open ? next : next.withEpisodeLabel(!receipts.gate().hasEarlierReleases());
+        return open ? next : next.withEpisodeLabel(true);
     }
 
     /** Ends the delivery's alert if the next one has other labels, and cancels the end of an earlier alert with those labels. */

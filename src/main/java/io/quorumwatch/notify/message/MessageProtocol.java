@@ -154,7 +154,7 @@ final class MessageProtocol extends SequentialProtocol {
 
     @Override
     protected boolean hasReceipt(Alert alert) {
-        return receipts.cover(alert) || (forPeople && (receipts.supersede(alert) || receipts.coverByOlderAgent(alert)));
+        return receipts.cover(alert) || (forPeople && receipts.supersede(alert));
     }
 
     @Override

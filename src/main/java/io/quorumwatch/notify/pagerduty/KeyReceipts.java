@@ -39,14 +39,11 @@ record KeyReceipts(Receipts receipts) {
             return true;
         }
         return !isResolvedWithOtherLabels(alert)
-                && (receipts.cover(alert)
-                        || (alert.channel().equals(Channel.ON_CALL) && receipts.coverByOlderAgent(alert)));
+                && receipts.cover(alert);
     }
 
-    /** An agent before 0.10.0 leaves only the channel's receipt, which then stands for the key without a time. */
     private boolean haveKeyOf(Alert outage) {
-        return receipts.hasMark(outage, state(outage), timeInKey(outage))
-                || (outage.outageStart() == null && receipts.gate().hasAgentsThatReuseOutageKeys());
+        return receipts.hasMark(outage, state(outage), timeInKey(outage));
     }
 
     /** Agents that reload {@code notify.labels} at different times may know one alert by different keys. Each key needs its resolution. */

@@ -8,7 +8,7 @@ import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.Notification;
-import io.quorumwatch.notify.OlderAgents;
+import io.quorumwatch.notify.LegacyOutage;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.SequentialProtocol;
 import io.quorumwatch.notify.Transport;
@@ -55,8 +55,8 @@ final class PagerDutyProtocol extends SequentialProtocol {
     }
 
     @Override
-    public @Nullable Instant legacyOutageStart(OlderAgents older) {
-        return older.timeInKey();
+    public @Nullable Instant legacyOutageStart(LegacyOutage legacy) {
+        return legacy.timeInKey();
     }
 
     @Override

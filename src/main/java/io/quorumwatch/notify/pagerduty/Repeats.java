@@ -169,10 +169,9 @@ final class Repeats {
                 && (schedule.first || !shared.isAcknowledged(page));
     }
 
-    /** An agent before 0.10.0 may rank first, and repeats nothing. */
     private Duration standbyDelay(Alert page) {
         Duration delay = shared.gate().standbyDelay(page.cluster());
-        return delay.isZero() || shared.gate().hasAgentsThatReuseOutageKeys() ? delay : delay.plus(OVERDUE);
+        return delay.isZero() ? delay : delay.plus(OVERDUE);
     }
 
     /** Whether a condition that the page stands for pages now, outside a window and its recovery period. */
