@@ -122,7 +122,7 @@ final class MaintenanceCommand extends CommandGroup {
         private boolean all;
 
         @Option(
-                names = {"--for", "--duration"},
+                names = "--for",
                 paramLabel = "DURATION",
                 description = "Length, for example 2h; at most 30d")
         private @Nullable String duration;

@@ -28,8 +28,8 @@ final class AccessReader {
     Access read(Section section, Access inherited, @Nullable URI metrics) {
         Access credentials = credentials(section, inherited);
         Access tls = tls(section, inherited, metrics);
-        Setting headers = section.find("headers", "http-headers");
-        Setting proxy = section.find("proxy-url", "proxy");
+        Setting headers = section.find("headers");
+        Setting proxy = section.find("proxy-url");
         ClientOptions client = new ClientOptions(
                 credentials.client().basicPassword(),
                 credentials.client().authorization(),

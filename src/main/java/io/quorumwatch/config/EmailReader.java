@@ -34,13 +34,13 @@ final class EmailReader {
 
     /** Returns one receiver for each recipient, so that a full or deleted mailbox holds up nobody else. */
     static List<ReceiverConfig> read(Section keys, FilePaths files) {
-        ListenAddress server = server(require(keys, SERVER, "smtp", "smarthost"));
+        ListenAddress server = server(keys.require("smtp", SERVER));
         Setting from = keys.require("from", ADDRESS);
         String sender = from == null ? null : sender(from);
         List<String> recipients = recipients(keys.require("to", "a list of addresses"));
         TlsMode mode = mode(keys.find("tls-mode"), server);
         Access tls = tls(keys, files, mode);
-        Setting user = keys.find("username", "auth-username");
+        Setting user = keys.find("username");
         String username = user == null ? null : user.text("a user name");
         Secret password = user == null
                 ? SecretSetting.find(keys, "password", files)
@@ -66,14 +66,6 @@ final class EmailReader {
                         .withEmail(new Email(
                                 server.host(), server.port(), mode, username, hello, sender, recipient, recipients)))
                 .toList();
-    }
-
-    private static @Nullable Setting require(Section keys, String expected, String key, String alias) {
-        Setting setting = keys.find(key, alias);
-        if (setting == null) {
-            keys.missing(key, expected);
-        }
-        return setting;
     }
 
     private static @Nullable ListenAddress server(@Nullable Setting setting) {

@@ -23,8 +23,8 @@ record EndpointSetting(URI url, @Nullable Path urlFile, Access access) {
 
     /** Reads a mapping with {@code url} or {@code url-file} and the client settings. */
     static @Nullable EndpointSetting require(Section keys, FilePaths files, String defaultPath, String expected) {
-        Setting inline = keys.find("url", "api-url");
-        Setting file = keys.find("url-file", "api-url-file");
+        Setting inline = keys.find("url");
+        Setting file = keys.find("url-file");
         EndpointSetting endpoint = null;
         if (inline != null && file != null) {
             file.refuse("both url and url-file are set", "only one of them", null);

@@ -59,7 +59,7 @@ final class HeadersReader {
                 .flatMap(key -> Stream.ofNullable(keys.find(key)))
                 .flatMap(HeadersReader::items)
                 .flatMap(item -> Stream.ofNullable(SecretSetting.inline(item)));
-        Stream<Secret> inFiles = Stream.ofNullable(keys.find("file", "files"))
+        Stream<Secret> inFiles = Stream.ofNullable(keys.find("file"))
                 .flatMap(HeadersReader::items)
                 .flatMap(item -> Stream.ofNullable(SecretSetting.inFile(item, files)));
         List<Secret> values = Stream.concat(inline, inFiles).toList();

@@ -21,8 +21,8 @@ final class MatchReader {
             return ReceiverMatch.ALL;
         }
         Section keys = setting.section("{labels: {team: storage}}");
-        Set<String> clusters = values(keys.find("cluster", "clusters"), item -> item.text("a cluster name"));
-        Set<String> audiences = values(keys.find("audience", "audiences"), item -> item.oneOf(AUDIENCES));
+        Set<String> clusters = values(keys.find("cluster"), item -> item.text("a cluster name"));
+        Set<String> audiences = values(keys.find("audience"), item -> item.oneOf(AUDIENCES));
         Section section = keys.section("labels");
         Map<String, Set<String>> labels = new HashMap<>();
         for (String name : section.keys()) {

@@ -29,10 +29,10 @@ final class NotifyReader {
     static NotifySettings read(Section section, FilePaths files) {
         NotifyReader reader = new NotifyReader(files);
         reader.addAll(Kind.ALERTMANAGER, section.find("alertmanagers"));
-        reader.addAll(Kind.WEBHOOK, section.find("webhooks", "webhook-configs"));
-        reader.addAll(Kind.SLACK, section.find("slack", "slack-configs"));
-        reader.addAll(Kind.PAGERDUTY, section.find("pagerduty", "pagerduty-configs"));
-        reader.addEmail(section.find("email", "email-configs"));
+        reader.addAll(Kind.WEBHOOK, section.find("webhooks"));
+        reader.addAll(Kind.SLACK, section.find("slack"));
+        reader.addAll(Kind.PAGERDUTY, section.find("pagerduty"));
+        reader.addEmail(section.find("email"));
         Setting runbook = section.find("runbook-url");
         HeartbeatConfig heartbeat = reader.heartbeat(section.find("heartbeat"));
         AlertLabels labels = LabelsReader.readShared(section);

@@ -56,14 +56,14 @@ client:
     basic-auth: {is: basic-auth, description: "Basic authentication."}
     authorization: {is: authorization, description: "An Authorization header with any scheme."}
     tls: {is: tls, aliases: [tls-config], description: "Trusted certificates and the client certificate."}
-    headers: {is: headers, aliases: [http-headers], description: "Additional request headers, by name."}
-    proxy-url: {is: text, aliases: [proxy], description: "URL of a proxy for the requests."}
+    headers: {is: headers, description: "Additional request headers, by name."}
+    proxy-url: {is: text, description: "URL of a proxy for the requests."}
 
 endpoint:
   type: [object, string]
   keys: &endpoint
-    url: {is: text, aliases: [api-url], description: "The URL to call."}
-    url-file: {is: text, aliases: [api-url-file], description: "File that contains the URL, instead of url."}
+    url: {is: text, description: "The URL to call."}
+    url-file: {is: text, description: "File that contains the URL, instead of url."}
     http-config: {is: client, description: "Credentials, TLS, headers and proxy, nested as in Alertmanager."}
     <<: *client
 
@@ -95,7 +95,7 @@ headers:
     keys:
       values: {is: texts, description: "The header's values."}
       secrets: {is: texts, description: "The same as values, for Prometheus configurations."}
-      file: {is: texts, aliases: [files], description: "Files with one value each."}
+      file: {is: texts, description: "Files with one value each."}
 
 cluster:
   required: [name, profile]
@@ -225,10 +225,10 @@ kubernetes:
 notify:
   keys:
     alertmanagers: {list-of: alertmanager, description: "Alertmanagers, by base URL."}
-    webhooks: {list-of: webhook, aliases: [webhook-configs], description: "Receivers of a JSON POST when an incident opens, changes or resolves."}
-    slack: {list-of: slack, aliases: [slack-configs], description: "Slack incoming webhooks."}
-    pagerduty: {list-of: pagerduty, aliases: [pagerduty-configs], description: "PagerDuty Events v2 integrations."}
-    email: {list-of: email, aliases: [email-configs], description: "Mail through an SMTP server."}
+    webhooks: {list-of: webhook, description: "Receivers of a JSON POST when an incident opens, changes or resolves."}
+    slack: {list-of: slack, description: "Slack incoming webhooks."}
+    pagerduty: {list-of: pagerduty, description: "PagerDuty Events v2 integrations."}
+    email: {list-of: email, description: "Mail through an SMTP server."}
     heartbeat: {is: heartbeat, description: "A dead man's switch, called only while scraping, evaluation and delivery work."}
     runbook-url: {is: text, description: "The runbook that notifications link to. Default: the agent's own."}
     labels: {type: [object, "null"], additionalProperties: {is: text}, description: "Labels for every notification. They are part of the dedup_key, and so keep installations apart."}
@@ -272,10 +272,10 @@ slack:
 email:
   required: [from, to]
   keys:
-    smtp: {is: text, aliases: [smarthost], description: "The server, as HOST:PORT."}
+    smtp: {is: text, description: "The server, as HOST:PORT."}
     from: {is: text, description: "The sender's address, with or without a name."}
     to: {is: texts, description: "The recipients' addresses, at most 20."}
-    username: {is: text, aliases: [auth-username], description: "The user name for the login."}
+    username: {is: text, description: "The user name for the login."}
     password: {is: text, description: "The password. Use ${NAME} to keep it out of this file."}
     password-file: {is: text, description: "File with the password."}
     tls-mode: {one-of: [starttls, implicit, none], description: "Default: implicit on port 465, otherwise starttls. With none there can be no login."}
@@ -307,8 +307,8 @@ audience: {one-of: [on-call, tee-operator, security]}
 
 match:
   keys:
-    cluster: {is: texts, aliases: [clusters], description: "Names of clusters."}
-    audience: {list-of: audience, aliases: [audiences], description: "Audiences of conditions."}
+    cluster: {is: texts, description: "Names of clusters."}
+    audience: {list-of: audience, description: "Audiences of conditions."}
     labels: {type: [object, "null"], additionalProperties: {is: texts}, description: "Labels of clusters or of the agent, each with its accepted values."}
 
 maintenance:

@@ -243,7 +243,7 @@ class NotifyCommandVertxTest {
             url: MOCK, authorization: {type: Token, credentials_file: secret}      | Authorization | Token s3cr3t
             url: MOCK, headers: {x-api-key: {file: secret}}                        | X-Api-Key     | s3cr3t
             url: MOCK, headers: {Host: alerts.test}                                | Host          | alerts.test
-            url: MOCK, http_headers: {A: {values: [b], files: [secret]}}           | A             | b,s3cr3t
+            url: MOCK, headers: {A: {values: [b], file: [secret]}}                 | A             | b,s3cr3t
             """)
     void sendsCredentialsAndHeaders(String settings, String header, String value) throws IOException {
         assertDelivers("alertmanagers: [{" + settings + "}]");

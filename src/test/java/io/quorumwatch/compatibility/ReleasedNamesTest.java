@@ -1,6 +1,7 @@
 package io.quorumwatch.compatibility;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -36,6 +37,9 @@ class ReleasedNamesTest {
     private static final ProfileVocabulary VOCABULARY =
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
 
+    /** The undocumented aliases of the last release, with the keys that replace them. */
+    private static final Map<String, String> REMOVED_KEYS = Map.ofEntries(Map.entry("http-headers", "headers"), Map.entry("proxy", "proxy-url"), Map.entry("api-url", "url"), Map.entry("api-url-file", "url-file"), Map.entry("webhook-configs", "webhooks"), Map.entry("slack-configs", "slack"), Map.entry("pagerduty-configs", "pagerduty"), Map.entry("email-configs", "email"), Map.entry("smarthost", "smtp"), Map.entry("auth-username", "username"), Map.entry("files", "file"), Map.entry("clusters", "cluster"), Map.entry("audiences", "audience"));
+
     @Test
     void keepsMetricsSignalsConditionsCausesAndLimits() throws IOException {
         Set<String> missing = new TreeSet<>(Files.readAllLines(Released.fileOfLast("names.txt")));
@@ -61,7 +65,11 @@ class ReleasedNamesTest {
         assertThat(isUnknown(file, template, "no-such-key")).isTrue();
         assertThat(List.of(keys.split(" ", -1)))
                 .filteredOn(key -> isUnknown(file, template, key))
-                .isEmpty();
+                .allSatisfy(key -> {
+                    assertThat(REMOVED_KEYS).containsKey(key);
+                    assertThatThrownBy(() -> ConfigLoader.parse(template.replace("KEY", key), Path.of("test.yaml"), VOCABULARY))
+                            .hasMessageContaining("did you mean \"" + REMOVED_KEYS.get(key) + "\"");
+                });
     }
 
     @Test

@@ -24,9 +24,6 @@ public final class LogOptions {
             description = "Log only events of this level or above; default: info")
     private String level = "info";
 
-    @Option(names = "--log.debug", description = "The same as --log.level=debug")
-    private boolean debug;
-
     private @Nullable Logging logging;
 
     /** Logs from now on, in the name of this agent. */
@@ -52,7 +49,7 @@ public final class LogOptions {
     }
 
     Level level() {
-        Level named = switch (level) {
+        return switch (level) {
             case "debug" -> Level.DEBUG;
             case "info" -> Level.INFO;
             case "warn" -> Level.WARN;
@@ -61,7 +58,7 @@ public final class LogOptions {
                 throw CommandFailure.usage(
                         "--log.level: found '" + level + "', expected one of debug, info, warn, error");
         };
-        return debug ? Level.DEBUG : named;
+        
     }
 
     private LogFormat format() {

@@ -18,7 +18,7 @@ public final class ConfigFileOption {
     private @Nullable CommandSpec command;
 
     @Option(
-            names = {"-c", "--config", "--config.file"},
+            names = {"-c", "--config"},
             paramLabel = "FILE",
             description = "The configuration file; default: ./quorumwatch.yaml")
     private @Nullable Path option;

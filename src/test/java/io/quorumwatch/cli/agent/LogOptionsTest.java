@@ -18,8 +18,7 @@ class LogOptionsTest {
         "--log.level=debug, DEBUG",
         "--log.level=info, INFO",
         "--log.level=warn, WARN",
-        "--log.level=error, ERROR",
-        "--log.debug, DEBUG"
+        "--log.level=error, ERROR"
     })
     void takesTheLevelsOfPrometheus(String argument, Level level) {
         assertThat(parse(argument).level()).isEqualTo(level);

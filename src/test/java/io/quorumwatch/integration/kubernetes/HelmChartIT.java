@@ -608,7 +608,7 @@ class HelmChartIT {
     @ValueSource(
             strings = {
                 "agent: {journal_directory: null}, http: {listen: null, external-url: ''}, fleet: null, guard: null",
-                "agent: '', http: [], maintenance: null, notify: {webhook_configs: {api_url: 'http://a'}, slack: 'http://b'}"
+                "agent: '', http: [], maintenance: null, notify: {webhooks: {url: 'http://a'}, slack: 'http://b'}"
             })
     void acceptsEveryFormThatTheAgentOrTheTemplatesAccept(String settings) throws Exception {
         Path values = tools.files().write("forms.yaml", """
