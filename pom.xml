@@ -1051,6 +1051,84 @@
                   <legacyMode>true</legacyMode>
                   <quiet>true</quiet>
                   <use>false</use>
+                  <!-- The supported API: these types, without their members that are marked @hidden. ApiTest reads this list. -->
+                  <sourceFileIncludes>
+                    <include>io/quorumwatch/Agent.java</include>
+                    <include>io/quorumwatch/AgentOptions.java</include>
+                    <include>io/quorumwatch/Agents.java</include>
+                    <include>io/quorumwatch/bus/Action.java</include>
+                    <include>io/quorumwatch/bus/Addresses.java</include>
+                    <include>io/quorumwatch/bus/BusCodec.java</include>
+                    <include>io/quorumwatch/bus/BusMessage.java</include>
+                    <include>io/quorumwatch/bus/ClientCheck.java</include>
+                    <include>io/quorumwatch/bus/ComponentHealth.java</include>
+                    <include>io/quorumwatch/bus/Concern.java</include>
+                    <include>io/quorumwatch/bus/Durations.java</include>
+                    <include>io/quorumwatch/bus/ErrorTrace.java</include>
+                    <include>io/quorumwatch/bus/EventKind.java</include>
+                    <include>io/quorumwatch/bus/Figures.java</include>
+                    <include>io/quorumwatch/bus/FirstStep.java</include>
+                    <include>io/quorumwatch/bus/HealthReport.java</include>
+                    <include>io/quorumwatch/bus/HealthStatus.java</include>
+                    <include>io/quorumwatch/bus/HeldBackBy.java</include>
+                    <include>io/quorumwatch/bus/Impact.java</include>
+                    <include>io/quorumwatch/bus/Incident.java</include>
+                    <include>io/quorumwatch/bus/IncidentCondition.java</include>
+                    <include>io/quorumwatch/bus/IncidentFact.java</include>
+                    <include>io/quorumwatch/bus/IncidentState.java</include>
+                    <include>io/quorumwatch/bus/Likelihood.java</include>
+                    <include>io/quorumwatch/bus/LogEvent.java</include>
+                    <include>io/quorumwatch/bus/MemberReading.java</include>
+                    <include>io/quorumwatch/bus/MemberStatus.java</include>
+                    <include>io/quorumwatch/bus/OnTopic.java</include>
+                    <include>io/quorumwatch/bus/Origin.java</include>
+                    <include>io/quorumwatch/bus/Outage.java</include>
+                    <include>io/quorumwatch/bus/RankedCause.java</include>
+                    <include>io/quorumwatch/bus/RequestFailure.java</include>
+                    <include>io/quorumwatch/bus/Resolution.java</include>
+                    <include>io/quorumwatch/bus/ScrapeFailure.java</include>
+                    <include>io/quorumwatch/bus/Severity.java</include>
+                    <include>io/quorumwatch/bus/Signal.java</include>
+                    <include>io/quorumwatch/bus/Signals.java</include>
+                    <include>io/quorumwatch/bus/Situation.java</include>
+                    <include>io/quorumwatch/bus/TlsFault.java</include>
+                    <include>io/quorumwatch/bus/Topic.java</include>
+                    <include>io/quorumwatch/bus/UnknownReason.java</include>
+                    <include>io/quorumwatch/bus/Verdict.java</include>
+                    <include>io/quorumwatch/bus/VerdictState.java</include>
+                    <include>io/quorumwatch/bus/Word.java</include>
+                    <include>io/quorumwatch/catalogue/Catalogue.java</include>
+                    <include>io/quorumwatch/catalogue/Condition.java</include>
+                    <include>io/quorumwatch/catalogue/ConditionSpec.java</include>
+                    <include>io/quorumwatch/catalogue/WatchPlan.java</include>
+                    <include>io/quorumwatch/config/AgentConfig.java</include>
+                    <include>io/quorumwatch/config/FleetConfig.java</include>
+                    <include>io/quorumwatch/config/InvalidConfigException.java</include>
+                    <include>io/quorumwatch/config/ListenAddress.java</include>
+                    <include>io/quorumwatch/custom/Watcher.java</include>
+                    <include>io/quorumwatch/custom/WatcherContext.java</include>
+                    <include>io/quorumwatch/custom/WatcherOptions.java</include>
+                    <include>io/quorumwatch/desk/diagnosis/Diagnosis.java</include>
+                    <include>io/quorumwatch/desk/diagnosis/Hypothesis.java</include>
+                    <include>io/quorumwatch/desk/diagnosis/Step.java</include>
+                    <include>io/quorumwatch/desk/evidence/CaseFile.java</include>
+                    <include>io/quorumwatch/desk/evidence/Fact.java</include>
+                    <include>io/quorumwatch/desk/evidence/MemberCase.java</include>
+                    <include>io/quorumwatch/desk/evidence/Truth.java</include>
+                    <include>io/quorumwatch/fleet/transport/hazelcast/FleetBus.java</include>
+                    <include>io/quorumwatch/judge/ClusterView.java</include>
+                    <include>io/quorumwatch/judge/Findings.java</include>
+                    <include>io/quorumwatch/judge/MemberView.java</include>
+                    <include>io/quorumwatch/judge/Rules.java</include>
+                    <include>io/quorumwatch/raft/RaftLifecycle.java</include>
+                    <include>io/quorumwatch/raft/RaftReply.java</include>
+                    <include>io/quorumwatch/raft/RaftReplyHandler.java</include>
+                    <include>io/quorumwatch/raft/RaftRole.java</include>
+                    <include>io/quorumwatch/subscriber/ClusterMembers.java</include>
+                    <include>io/quorumwatch/subscriber/ClusterReport.java</include>
+                    <include>io/quorumwatch/subscriber/ClusterSubscription.java</include>
+                    <include>io/quorumwatch/subscriber/FakeCluster.java</include>
+                  </sourceFileIncludes>
                   <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
                 </configuration>
               </execution>

@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only one agent can run on a Vert.x instance, because bus addresses do not name the agent. The deployment of a second one fails. Its
  * methods may be called from any thread.
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that @hidden is valid on methods.
 public final class Agent extends VerticleBase {
 
     private volatile @Nullable AgentOptions options;
@@ -61,7 +62,11 @@ public final class Agent extends VerticleBase {
         this.options = new AgentOptions(options);
     }
 
-    /** @hidden */
+    /**
+     * Creates an agent from its parts.
+     *
+     * @hidden
+     */
     public Agent(AgentRuntime runtime) {
         this.runtime = runtime;
         watchers = runtime.registeredWatchers();
@@ -229,12 +234,17 @@ public final class Agent extends VerticleBase {
      * A configuration carries no {@link RaftReplyHandler}, so each Raft group keeps the one that it has.
      *
      * @return fails if the certificate cannot be read, or if the agent has no handler for one of the Raft groups. Nothing has changed then
+     * @hidden
      */
     public Future<Void> reload(AgentConfig next, WebConfig nextWeb) {
         return forHost(deployed().reconfiguration().reload(next, nextWeb));
     }
 
-    /** Reports that a new configuration was rejected, as {@code config-reload-failed}. The current one stays active. */
+    /**
+     * Reports that a new configuration was rejected, as {@code config-reload-failed}. The current one stays active.
+     *
+     * @hidden
+     */
     public void refuseReload(String why) {
         deployed().reconfiguration().refuseReload(why);
     }

@@ -26,7 +26,11 @@ public final class Agents {
         return new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
     }
 
-    /** Loads the TLS settings and users of {@code http.web-config-file}; without that key the server is open. */
+    /**
+     * Loads the TLS settings and users of {@code http.web-config-file}; without that key the server is open.
+     *
+     * @hidden
+     */
     public static WebConfig loadWebConfig(AgentConfig config) throws InvalidConfigException {
         Path file = config.http().webConfigFile();
         return file == null ? WebConfig.OPEN : WebConfigLoader.load(file);

@@ -51,6 +51,8 @@ public final class Addresses {
      * <p><b>Sent by</b> the agent's watch over its own loop. <b>When</b>: once when it notices that it was paused or that its clock
      * jumped. <b>Order</b>: each doubt replaces the one before; {@code at} goes back only with the clock. <b>Repetition</b>: none; the record
      * itself says until when it holds, no all-clear follows. <b>Silence</b> means that there is no new reason to doubt.
+     *
+     * @hidden
      */
     public static final String DOUBT = "quorumwatch.doubt";
 
@@ -84,6 +86,8 @@ public final class Addresses {
      * started after the request. It is an extra reading unless a tick came first. Members whose scrapes time out are skipped.
      * <b>Repetition</b>: concurrent requests share one refresh, and refreshes are at least a second apart.
      * <b>Silence</b> or a failure means that there is no fresh evidence.
+     *
+     * @hidden
      */
     public static String refresh(String cluster) {
         return "quorumwatch.refresh." + cluster;

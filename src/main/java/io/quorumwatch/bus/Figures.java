@@ -38,7 +38,11 @@ public final class Figures {
      */
     public static final String STANDS_UNTIL = "stands_until";
 
-    /** Internal: present while a crash loop pages only because no other voter responds. */
+    /**
+     * Internal: present while a crash loop pages only because no other voter responds.
+     *
+     * @hidden
+     */
     public static final String NO_PEER_RESPONDS = "no_peer_responds";
 
     /** True while a condition is no longer true and fires only because its recovery period has not passed. */

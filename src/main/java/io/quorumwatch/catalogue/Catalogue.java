@@ -31,6 +31,7 @@ public final class Catalogue {
      * @param runbook the runbook sections of each file, base profile first
      * @param verboseLogs see {@link Catalogue#verboseLogs()}
      * @param service null if the profile does not declare what service needs
+     * @hidden
      */
     public record Traits(
             Terminology terminology,
@@ -60,7 +61,11 @@ public final class Catalogue {
     private final Traits traits;
     private final Map<Class<?>, Object> parsed = new ConcurrentHashMap<>();
 
-    /** Creates a catalogue; {@code overrides} has the profile's settings by condition or limit key. */
+    /**
+     * Creates a catalogue; {@code overrides} has the profile's settings by condition or limit key.
+     *
+     * @hidden
+     */
     public Catalogue(Collection<CatalogueEntry> entries, Map<String, ThresholdOverride> overrides, Traits traits) {
         entries.forEach(entry -> this.entries.put(entry.spec().key(), entry));
         this.conditions = entries.stream().map(CatalogueEntry::spec).toList();
@@ -70,7 +75,11 @@ public final class Catalogue {
         this.traits = traits;
     }
 
-    /** Returns this catalogue with the conditions of registered watchers. A key that it already has keeps its entry. */
+    /**
+     * Returns this catalogue with the conditions of registered watchers. A key that it already has keeps its entry.
+     *
+     * @hidden
+     */
     public Catalogue with(List<CatalogueEntry> added) {
         if (added.isEmpty()) {
             return this;
@@ -80,12 +89,20 @@ public final class Catalogue {
         return new Catalogue(all.values(), overrides, traits);
     }
 
-    /** The conditions of registered watchers. */
+    /**
+     * The conditions of registered watchers.
+     *
+     * @hidden
+     */
     public List<ConditionSpec> registered() {
         return registered;
     }
 
-    /** The catalogue that a {@link #thresholds()} map came from; for any other map, the defaults with those overrides. */
+    /**
+     * The catalogue that a {@link #thresholds()} map came from; for any other map, the defaults with those overrides.
+     *
+     * @hidden
+     */
     public static Catalogue of(Map<String, ThresholdOverride> thresholds) {
         if (thresholds instanceof ThresholdView view) {
             return view.catalogue();
@@ -96,6 +113,8 @@ public final class Catalogue {
     /**
      * The profile's settings by condition or limit key. The map refers back to this catalogue, so that callers of
      * {@link WatchPlan#of(io.quorumwatch.config.ClusterConfig, Set, Map)} also get the profile's rules.
+     *
+     * @hidden
      */
     public Map<String, ThresholdOverride> thresholds() {
         return new ThresholdView();
@@ -106,13 +125,21 @@ public final class Catalogue {
         return conditions;
     }
 
-    /** Whether the profile enables the condition. A cluster's configuration can override this. */
+    /**
+     * Whether the profile enables the condition. A cluster's configuration can override this.
+     *
+     * @hidden
+     */
     public boolean enables(ConditionSpec condition) {
         ThresholdOverride setting = overrides.get(condition.key());
         return condition instanceof Condition builtIn ? builtIn.isOn(setting) : setting == null || setting.enabled();
     }
 
-    /** The condition with this key, or null. */
+    /**
+     * The condition with this key, or null.
+     *
+     * @hidden
+     */
     public @Nullable ConditionSpec condition(String key) {
         CatalogueEntry entry = entries.get(key);
         return entry == null ? null : entry.spec();
@@ -123,7 +150,11 @@ public final class Catalogue {
         return entry(key).spec();
     }
 
-    /** The entry with this key, which must exist. */
+    /**
+     * The entry with this key, which must exist.
+     *
+     * @hidden
+     */
     public CatalogueEntry entry(String key) {
         CatalogueEntry entry = entries.get(key);
         if (entry == null) {
@@ -132,32 +163,56 @@ public final class Catalogue {
         return entry;
     }
 
-    /** The effect of a firing condition; {@code AFFECTED} for an unknown key. */
+    /**
+     * The effect of a firing condition; {@code AFFECTED} for an unknown key.
+     *
+     * @hidden
+     */
     public Availability availability(String key) {
         return entries.containsKey(key) ? entry(key).availability() : Availability.AFFECTED;
     }
 
-    /** See {@link CatalogueEntry#secondOpinion()}; false for an unknown key. */
+    /**
+     * See {@link CatalogueEntry#secondOpinion()}; false for an unknown key.
+     *
+     * @hidden
+     */
     public boolean secondOpinion(String key) {
         return entries.containsKey(key) && entry(key).secondOpinion();
     }
 
-    /** The declarative rule of a condition, or null. */
+    /**
+     * The declarative rule of a condition, or null.
+     *
+     * @hidden
+     */
     public @Nullable ThresholdRule rule(String key) {
         return entries.containsKey(key) ? entry(key).rule() : null;
     }
 
-    /** The keys of the conditions that a condition can cause. */
+    /**
+     * The keys of the conditions that a condition can cause.
+     *
+     * @hidden
+     */
     public List<String> explains(String key) {
         return entries.containsKey(key) ? entry(key).explains() : List.of();
     }
 
-    /** The names of the signals that a condition requires. */
+    /**
+     * The names of the signals that a condition requires.
+     *
+     * @hidden
+     */
     public List<String> needs(String key) {
         return entries.containsKey(key) ? entry(key).needs() : List.of();
     }
 
-    /** The metric families that a signal is read from, preferred first. */
+    /**
+     * The metric families that a signal is read from, preferred first.
+     *
+     * @hidden
+     */
     public List<String> metrics(String signal) {
         return traits.metrics().getOrDefault(signal, List.of());
     }
@@ -167,7 +222,11 @@ public final class Catalogue {
         return traits.metrics().keySet();
     }
 
-    /** Whether the profile defines the signal. */
+    /**
+     * Whether the profile defines the signal.
+     *
+     * @hidden
+     */
     public boolean hasSignal(String signal) {
         return traits.metrics().containsKey(signal);
     }
@@ -184,6 +243,11 @@ public final class Catalogue {
         return traits.service();
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public Topology topology() {
         return traits.topology();
     }
@@ -193,17 +257,29 @@ public final class Catalogue {
         return traits.capabilities().contains(capability);
     }
 
-    /** The system's noun for a generic term, see {@link Terminology#translate}; an unknown term is returned unchanged. */
+    /**
+     * The system's noun for a generic term, see {@link Terminology#translate}; an unknown term is returned unchanged.
+     *
+     * @hidden
+     */
     public String term(String term) {
         return Objects.requireNonNullElse(traits.terminology().translate(term), term);
     }
 
-    /** A template that says how to raise a member's log level; null if diagnosis does not depend on logs. */
+    /**
+     * A template that says how to raise a member's log level; null if diagnosis does not depend on logs.
+     *
+     * @hidden
+     */
     public @Nullable String verboseLogs() {
         return traits.verboseLogs();
     }
 
-    /** The keys of the conditions that the profile enables and that require the signal. */
+    /**
+     * The keys of the conditions that the profile enables and that require the signal.
+     *
+     * @hidden
+     */
     public List<String> needing(String signal) {
         return conditions.stream()
                 .filter(this::enables)
@@ -212,7 +288,11 @@ public final class Catalogue {
                 .toList();
     }
 
-    /** The signals that the profile does not define, each with the keys of all conditions that require it. */
+    /**
+     * The signals that the profile does not define, each with the keys of all conditions that require it.
+     *
+     * @hidden
+     */
     public Map<String, List<String>> undefinedSignals() {
         Map<String, List<String>> undefined = new TreeMap<>();
         entries.forEach((key, entry) -> entry.needs().stream()
@@ -223,12 +303,20 @@ public final class Catalogue {
         return undefined;
     }
 
-    /** The class names of the profile's Java rules. */
+    /**
+     * The class names of the profile's Java rules.
+     *
+     * @hidden
+     */
     public List<String> javaRules() {
         return traits.javaRules();
     }
 
-    /** The runbook sections of each of the profile's files, base profile first. */
+    /**
+     * The runbook sections of each of the profile's files, base profile first.
+     *
+     * @hidden
+     */
     public List<ProfileNode> runbook() {
         return traits.runbook();
     }

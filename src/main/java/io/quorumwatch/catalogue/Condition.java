@@ -312,7 +312,11 @@ public enum Condition implements ConditionSpec {
         return BY_KEY.get(key);
     }
 
-    /** All keys. */
+    /**
+     * All keys.
+     *
+     * @hidden
+     */
     public static Set<String> keys() {
         return Set.copyOf(BY_KEY.keySet());
     }
@@ -351,7 +355,11 @@ public enum Condition implements ConditionSpec {
         };
     }
 
-    /** Whether it is judged where this is the last word on it, the operator's or else the profile's; null where nobody said any. */
+    /**
+     * Whether it is judged where this is the last word on it, the operator's or else the profile's; null where nobody said any.
+     *
+     * @hidden
+     */
     public boolean isOn(@Nullable ThresholdOverride word) {
         return word == null ? !isParticular() : word.enabled();
     }
@@ -398,6 +406,8 @@ public enum Condition implements ConditionSpec {
     /**
      * Whether it grows quieter while it is true: a ticket that was renewed is not to be hurried about any more, although it ends within
      * the week. Of all others a little relief is no reason to be quieter.
+     *
+     * @hidden
      */
     @Override
     public boolean growsQuieter() {
@@ -416,13 +426,21 @@ public enum Condition implements ConditionSpec {
         return loudest;
     }
 
-    /** Who is to be told. */
+    /**
+     * Who is to be told.
+     *
+     * @hidden
+     */
     @Override
     public Audience audience() {
         return audience;
     }
 
-    /** What is wrong, in a few words. */
+    /**
+     * What is wrong, in a few words.
+     *
+     * @hidden
+     */
     public String summary() {
         return ConditionText.withDefaults(summary);
     }
@@ -488,25 +506,41 @@ public enum Condition implements ConditionSpec {
         };
     }
 
-    /** The runbook's section that tells what to do. */
+    /**
+     * The runbook's section that tells what to do.
+     *
+     * @hidden
+     */
     @Override
     public String runbook() {
         return runbook;
     }
 
-    /** The default hold before it warns; null when it does not warn. */
+    /**
+     * The default hold before it warns; null when it does not warn.
+     *
+     * @hidden
+     */
     @Override
     public @Nullable Hold warning() {
         return warning;
     }
 
-    /** The default hold before it becomes as loud as it can; null when it never pages. */
+    /**
+     * The default hold before it becomes as loud as it can; null when it never pages.
+     *
+     * @hidden
+     */
     @Override
     public @Nullable Hold page() {
         return page;
     }
 
-    /** Whether the condition shows that committed entries are gone. */
+    /**
+     * Whether the condition shows that committed entries are gone.
+     *
+     * @hidden
+     */
     public static boolean isLossOfData(String key) {
         return HISTORY_LOST.key().equals(key) || HISTORY_REWRITTEN.key().equals(key);
     }

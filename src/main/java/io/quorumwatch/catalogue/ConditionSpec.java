@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface ConditionSpec {
 
-    /** Built-in conditions in declaration order, then the others by key. */
+    /**
+     * Built-in conditions in declaration order, then the others by key.
+     *
+     * @hidden
+     */
     Comparator<ConditionSpec> ORDER = (one, other) -> {
         int order = Integer.compare(one.ordinal(), other.ordinal());
         return order != 0 ? order : one.key().compareTo(other.key());
@@ -25,34 +29,66 @@ public interface ConditionSpec {
     /** The watcher that evaluates it. */
     Concern concern();
 
-    /** The name of its component in health, after {@code CLUSTER/}. */
+    /**
+     * The name of its component in health, after {@code CLUSTER/}.
+     *
+     * @hidden
+     */
     default String component() {
         return concern().word();
     }
 
-    /** Whether it belongs to a registered watcher, and not to the cluster's profile. */
+    /**
+     * Whether it belongs to a registered watcher, and not to the cluster's profile.
+     *
+     * @hidden
+     */
     default boolean isRegistered() {
         return false;
     }
 
-    /** The highest severity that it reaches by default. */
+    /**
+     * The highest severity that it reaches by default.
+     *
+     * @hidden
+     */
     Severity loudest();
 
-    /** Who is notified. */
+    /**
+     * Who is notified.
+     *
+     * @hidden
+     */
     Audience audience();
 
-    /** The title of its section in the generated runbook. */
+    /**
+     * The title of its section in the generated runbook.
+     *
+     * @hidden
+     */
     String runbook();
 
-    /** The default pending period before it warns; null if it never warns. */
+    /**
+     * The default pending period before it warns; null if it never warns.
+     *
+     * @hidden
+     */
     @Nullable
     Hold warning();
 
-    /** The default pending period before it pages; null if it never pages. */
+    /**
+     * The default pending period before it pages; null if it never pages.
+     *
+     * @hidden
+     */
     @Nullable
     Hold page();
 
-    /** The position among the built-in conditions; all others come last. */
+    /**
+     * The position among the built-in conditions; all others come last.
+     *
+     * @hidden
+     */
     default int ordinal() {
         return Integer.MAX_VALUE;
     }
@@ -62,12 +98,20 @@ public interface ConditionSpec {
         return key().equals(verdict.condition());
     }
 
-    /** Whether it describes the agent instead of a cluster. */
+    /**
+     * Whether it describes the agent instead of a cluster.
+     *
+     * @hidden
+     */
     default boolean aboutTheAgent() {
         return false;
     }
 
-    /** Whether its severity can decrease while it is firing. */
+    /**
+     * Whether its severity can decrease while it is firing.
+     *
+     * @hidden
+     */
     default boolean growsQuieter() {
         return false;
     }

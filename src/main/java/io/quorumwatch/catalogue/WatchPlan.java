@@ -34,10 +34,18 @@ public final class WatchPlan {
     /** ... but a fast poll does not make a member stale sooner than this. */
     private static final Duration LEAST_STALE = Duration.ofSeconds(3);
 
-    /** How long members may take to join unless a configuration says otherwise: the hold of {@code member-booting}. */
+    /**
+     * How long members may take to join unless a configuration says otherwise: the hold of {@code member-booting}.
+     *
+     * @hidden
+     */
     public static final Duration BOOTS_WITHIN = Duration.ofMinutes(2);
 
-    /** Internal: the default page period of {@code cluster-not-ready}. */
+    /**
+     * Internal: the default page period of {@code cluster-not-ready}.
+     *
+     * @hidden
+     */
     public static final Duration DEFAULT_OUTAGE_PERIOD =
             Objects.requireNonNull(Condition.CLUSTER_NOT_READY.page()).fixed();
 
@@ -89,7 +97,11 @@ public final class WatchPlan {
         this.serviceNeeds = resolveServiceNeeds();
     }
 
-    /** The plan for the agent itself, which is judged under the name {@value ClusterConfig#AGENT}. */
+    /**
+     * The plan for the agent itself, which is judged under the name {@value ClusterConfig#AGENT}.
+     *
+     * @hidden
+     */
     public static WatchPlan ofAgent() {
         ClusterConfig agent = new ClusterConfig(
                 ClusterConfig.AGENT,
@@ -110,6 +122,7 @@ public final class WatchPlan {
      * @param cluster what the operator wrote
      * @param voters the roles whose members vote
      * @param profile what the profile overrides of the catalogue, by condition or limit key
+     * @hidden
      */
     public static WatchPlan of(ClusterConfig cluster, Set<String> voters, Map<String, ThresholdOverride> profile) {
         List<String> committee = new ArrayList<>();
@@ -132,12 +145,20 @@ public final class WatchPlan {
         return new WatchPlan(cluster, Set.copyOf(committee), thresholds, judged, true);
     }
 
-    /** Internal: the same plan for an agent without an HTTP server. */
+    /**
+     * Internal: the same plan for an agent without an HTTP server.
+     *
+     * @hidden
+     */
     public WatchPlan withoutApi() {
         return new WatchPlan(cluster, committee, thresholds, judged, false);
     }
 
-    /** Internal: whether commands can query the agent about this cluster. */
+    /**
+     * Internal: whether commands can query the agent about this cluster.
+     *
+     * @hidden
+     */
     public boolean hasApi() {
         return hasApi;
     }
@@ -171,6 +192,8 @@ public final class WatchPlan {
     /**
      * Whether the other plan judges the same conditions of the same cluster by the same limits: at most with other members and other holds.
      * Who judges by one can go on by the other, and forgets nothing.
+     *
+     * @hidden
      */
     public boolean canGoOnBy(WatchPlan other) {
         ClusterConfig next = other.cluster;
@@ -199,25 +222,41 @@ public final class WatchPlan {
         return limits;
     }
 
-    /** Whether any condition is evaluated for this subject. */
+    /**
+     * Whether any condition is evaluated for this subject.
+     *
+     * @hidden
+     */
     public boolean judges(ConditionSpec condition, @Nullable String subject) {
         return judged.contains(condition) && (subject == null || knows(subject));
     }
 
-    /** Whether whoever this subject names is a member. */
+    /**
+     * Whether whoever this subject names is a member.
+     *
+     * @hidden
+     */
     public boolean knows(String subject) {
         return Arrays.stream(subject.split("->", 2))
                 .allMatch(name ->
                         members.stream().anyMatch(member -> member.name().equals(name)));
     }
 
-    /** Whether any member is looked at in one of these places; true also of a cluster whose members are not known yet. */
+    /**
+     * Whether any member is looked at in one of these places; true also of a cluster whose members are not known yet.
+     *
+     * @hidden
+     */
     public boolean anyIn(Set<String> places) {
         Set<String> own = addresses();
         return own.isEmpty() || places.isEmpty() || own.stream().anyMatch(places::contains);
     }
 
-    /** Where its members are looked at. */
+    /**
+     * Where its members are looked at.
+     *
+     * @hidden
+     */
     public Set<String> addresses() {
         Set<String> addresses = new HashSet<>();
         for (MemberConfig member : members) {
@@ -227,7 +266,11 @@ public final class WatchPlan {
         return addresses;
     }
 
-    /** What the operator wrote, with the members that there are now. */
+    /**
+     * What the operator wrote, with the members that there are now.
+     *
+     * @hidden
+     */
     public ClusterConfig cluster() {
         return cluster;
     }
@@ -237,11 +280,20 @@ public final class WatchPlan {
         return watched;
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public ClusterTerms terms() {
         return terms;
     }
 
-    /** All members, in the order of the configuration. */
+    /**
+     * All members, in the order of the configuration.
+     *
+     * @hidden
+     */
     public List<MemberConfig> members() {
         return members;
     }
@@ -251,12 +303,20 @@ public final class WatchPlan {
         return committee.contains(member);
     }
 
-    /** Whether the cluster may make the aggregate {@code not_ready}. */
+    /**
+     * Whether the cluster may make the aggregate {@code not_ready}.
+     *
+     * @hidden
+     */
     public boolean critical() {
         return critical;
     }
 
-    /** Whether the operator says how many members have a vote. */
+    /**
+     * Whether the operator says how many members have a vote.
+     *
+     * @hidden
+     */
     public boolean saysCommitteeSize() {
         return cluster.parameters().committeeSize(0) > 0;
     }
@@ -266,7 +326,11 @@ public final class WatchPlan {
         return minParticipants;
     }
 
-    /** Whether a round without anybody in it is against what the configuration expects; where it says nothing, it is. */
+    /**
+     * Whether a round without anybody in it is against what the configuration expects; where it says nothing, it is.
+     *
+     * @hidden
+     */
     public boolean expectsParticipants() {
         return expectedClients != 0;
     }
@@ -308,23 +372,40 @@ public final class WatchPlan {
                 .toList();
     }
 
-    /** The condition's holds, or null when it is not judged for this cluster. */
+    /**
+     * The condition's holds, or null when it is not judged for this cluster.
+     *
+     * @hidden
+     */
     public @Nullable Timing timing(Condition condition) {
         return timing((ConditionSpec) condition);
     }
 
-    /** The timing of any condition, or null if it is not evaluated for this cluster. */
+    /**
+     * The timing of any condition, or null if it is not evaluated for this cluster.
+     *
+     * @hidden
+     */
     public @Nullable Timing timing(ConditionSpec condition) {
         return judged.contains(condition) ? thresholds.timing(condition) : null;
     }
 
-    /** Whether what is pending will have fired by then, when it stays true. */
+    /**
+     * Whether what is pending will have fired by then, when it stays true.
+     *
+     * @hidden
+     */
     public boolean firesBy(Verdict pending, Instant time) {
         ConditionSpec condition = condition(pending.condition());
         Timing timing = condition == null ? null : timing(condition);
         return timing != null && !pending.since().plus(timing.first()).isAfter(time);
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public double limit(Limit limit) {
         return thresholds.limit(limit);
     }
@@ -334,7 +415,11 @@ public final class WatchPlan {
         return thresholds.limit(key);
     }
 
-    /** The configured threshold of the declarative rule with this key. */
+    /**
+     * The configured threshold of the declarative rule with this key.
+     *
+     * @hidden
+     */
     public double threshold(String key) {
         ThresholdRule rule = Objects.requireNonNull(catalogue().rule(key), key);
         return Thresholds.number(
@@ -351,12 +436,20 @@ public final class WatchPlan {
         return catalogue().condition(key);
     }
 
-    /** The effect of a firing condition on this cluster's health. */
+    /**
+     * The effect of a firing condition on this cluster's health.
+     *
+     * @hidden
+     */
     public Availability availability(String key) {
         return catalogue().availability(key);
     }
 
-    /** What the cluster needs to serve its clients. */
+    /**
+     * What the cluster needs to serve its clients.
+     *
+     * @hidden
+     */
     public ServiceNeeds serviceNeeds() {
         return serviceNeeds;
     }
@@ -378,18 +471,30 @@ public final class WatchPlan {
         return timing(condition) != null && availability(condition.key()) == Availability.NOT_READY;
     }
 
-    /** Whether the cluster stops serving without a leader. */
+    /**
+     * Whether the cluster stops serving without a leader.
+     *
+     * @hidden
+     */
     public boolean needsLeader() {
         return serviceNeeds.leader();
     }
 
-    /** How long an election may interrupt service without counting as an outage: the pending period of {@code leader-absent}. */
+    /**
+     * How long an election may interrupt service without counting as an outage: the pending period of {@code leader-absent}.
+     *
+     * @hidden
+     */
     public Duration electionAllowance() {
         Timing absent = timing(Condition.LEADER_ABSENT);
         return absent == null ? tellsAfter() : absent.first();
     }
 
-    /** Internal: how long the cluster may be down without a page; zero unless that is longer than by default. */
+    /**
+     * Internal: how long the cluster may be down without a page; zero unless that is longer than by default.
+     *
+     * @hidden
+     */
     public Duration toleratedOutage() {
         Condition notReady = Condition.CLUSTER_NOT_READY;
         Timing timing = timing(notReady);
@@ -400,7 +505,11 @@ public final class WatchPlan {
         return period != null && !extended && period.compareTo(DEFAULT_OUTAGE_PERIOD) > 0 ? period : Duration.ZERO;
     }
 
-    /** Whether a long interval has extended the condition's pending period to just after the next scrape. */
+    /**
+     * Whether a long interval has extended the condition's pending period to just after the next scrape.
+     *
+     * @hidden
+     */
     public boolean awaitsNextScrape(Condition condition) {
         Timing timing = timing(condition);
         return timing != null
@@ -408,27 +517,47 @@ public final class WatchPlan {
                 && timing.first().compareTo(thresholds.unextended(condition, cluster, terms)) > 0;
     }
 
-    /** Whether the cluster stops serving without a majority. */
+    /**
+     * Whether the cluster stops serving without a majority.
+     *
+     * @hidden
+     */
     public boolean needsQuorum() {
         return serviceNeeds.quorum();
     }
 
-    /** The texts of conditions, with this cluster's thresholds and terms. */
+    /**
+     * The texts of conditions, with this cluster's thresholds and terms.
+     *
+     * @hidden
+     */
     public ConditionText text() {
         return new ConditionText(this);
     }
 
-    /** The conditions that are evaluated for this cluster. */
+    /**
+     * The conditions that are evaluated for this cluster.
+     *
+     * @hidden
+     */
     public Set<ConditionSpec> enabled() {
         return judged;
     }
 
-    /** The concerns whose watcher has an enabled condition to evaluate. */
+    /**
+     * The concerns whose watcher has an enabled condition to evaluate.
+     *
+     * @hidden
+     */
     public Set<Concern> concerns() {
         return concernsOf(judged);
     }
 
-    /** Like {@link #concerns()}, without the conditions of registered watchers. */
+    /**
+     * Like {@link #concerns()}, without the conditions of registered watchers.
+     *
+     * @hidden
+     */
     public Set<Concern> concernsOfProfile() {
         return concernsOf(ofProfile());
     }
@@ -446,23 +575,39 @@ public final class WatchPlan {
         return staleAfter;
     }
 
-    /** Internal: the scrape interval beside the profile's default. */
+    /**
+     * Internal: the scrape interval beside the profile's default.
+     *
+     * @hidden
+     */
     public Cadence cadence() {
         return cadence;
     }
 
-    /** A condition that returns within this time is flapping, and keeps firing until it has been absent for as long. */
+    /**
+     * A condition that returns within this time is flapping, and keeps firing until it has been absent for as long.
+     *
+     * @hidden
+     */
     public Duration flapPeriod() {
         return Duration.ofMillis(Math.round(1000 * limit(Limit.FLAP_SECONDS)));
     }
 
-    /** How long a member may take to join its group after a start. */
+    /**
+     * How long a member may take to join its group after a start.
+     *
+     * @hidden
+     */
     public Duration bootsWithin() {
         Timing booting = timing(Condition.MEMBER_BOOTING);
         return booting == null ? BOOTS_WITHIN : booting.first();
     }
 
-    /** How long one who has not seen the cluster before must look at least until what is wrong shows: three looks. */
+    /**
+     * How long one who has not seen the cluster before must look at least until what is wrong shows: three looks.
+     *
+     * @hidden
+     */
     public Duration tellsAfter() {
         return staleAfter.plus(terms.pollEvery());
     }
@@ -472,7 +617,11 @@ public final class WatchPlan {
         return periods.compareTo(LEAST_STALE) > 0 ? periods : LEAST_STALE;
     }
 
-    /** The built-in conditions among {@link #enabled()}, by concern. */
+    /**
+     * The built-in conditions among {@link #enabled()}, by concern.
+     *
+     * @hidden
+     */
     public Map<Concern, List<Condition>> conditions() {
         Map<Concern, List<Condition>> byConcern = new HashMap<>();
         for (ConditionSpec spec : judged) {

@@ -121,10 +121,7 @@ final class MaintenanceCommand extends CommandGroup {
         @Option(names = "--all", description = "Cover all clusters")
         private boolean all;
 
-        @Option(
-                names = "--for",
-                paramLabel = "DURATION",
-                description = "Length, for example 2h; at most 30d")
+        @Option(names = "--for", paramLabel = "DURATION", description = "Length, for example 2h; at most 30d")
         private @Nullable String duration;
 
         @Option(names = "--from", paramLabel = "TIME", description = "Start, with a UTC offset; default: now")

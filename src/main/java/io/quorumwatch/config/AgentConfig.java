@@ -27,40 +27,73 @@ public record AgentConfig(
         @Nullable FleetConfig fleet,
         @Nullable GuardConfig guard) {
 
-    /** Where the journal is when nothing is said. */
+    /**
+     * Where the journal is when nothing is said.
+     *
+     * @hidden
+     */
     public static final Path USUAL_JOURNAL = Path.of("var", "journal");
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public AgentConfig {
         clusters = List.copyOf(clusters);
         maintenance = List.copyOf(maintenance);
     }
 
-    /** The same configuration with other clusters, as discovery makes it. */
+    /**
+     * The same configuration with other clusters, as discovery makes it.
+     *
+     * @hidden
+     */
     public AgentConfig withClusters(List<ClusterConfig> changed) {
         return new AgentConfig(agent, http, notification, changed, maintenance, fleet, guard);
     }
 
-    /** Returns a copy with other agent settings. */
+    /**
+     * Returns a copy with other agent settings.
+     *
+     * @hidden
+     */
     public AgentConfig withAgent(AgentSettings changed) {
         return new AgentConfig(changed, http, notification, clusters, maintenance, fleet, guard);
     }
 
-    /** Returns a copy with other HTTP settings. */
+    /**
+     * Returns a copy with other HTTP settings.
+     *
+     * @hidden
+     */
     public AgentConfig withHttp(HttpSettings changed) {
         return new AgentConfig(agent, changed, notification, clusters, maintenance, fleet, guard);
     }
 
-    /** Returns a copy with other notification settings. */
+    /**
+     * Returns a copy with other notification settings.
+     *
+     * @hidden
+     */
     public AgentConfig withNotification(NotifySettings changed) {
         return new AgentConfig(agent, http, changed, clusters, maintenance, fleet, guard);
     }
 
-    /** Returns a copy with other fleet settings; null makes it a single agent. */
+    /**
+     * Returns a copy with other fleet settings; null makes it a single agent.
+     *
+     * @hidden
+     */
     public AgentConfig withFleet(@Nullable FleetConfig changed) {
         return new AgentConfig(agent, http, notification, clusters, maintenance, changed, guard);
     }
 
-    /** The keys whose new values have no effect before the next start of an agent that was started with this configuration. */
+    /**
+     * The keys whose new values have no effect before the next start of an agent that was started with this configuration.
+     *
+     * @hidden
+     */
     public List<String> needingRestart(AgentConfig next) {
         List<String> keys = new ArrayList<>();
         if (!agent.id().equals(next.agent.id())) {
@@ -86,7 +119,11 @@ public record AgentConfig(
         return keys;
     }
 
-    /** How many members all clusters have together. */
+    /**
+     * How many members all clusters have together.
+     *
+     * @hidden
+     */
     public int memberCount() {
         return clusters.stream().mapToInt(cluster -> cluster.members().size()).sum();
     }
@@ -95,6 +132,7 @@ public record AgentConfig(
      * @param id the agent's name in logs, metrics and health; the host name by default
      * @param journalDirectory where what must survive a restart is kept; null when it is switched off ({@code none})
      * @param maxMembers the most members that the agent monitors, over all clusters
+     * @hidden
      */
     public record AgentSettings(String id, @Nullable Path journalDirectory, int maxMembers) {
 
@@ -110,6 +148,7 @@ public record AgentConfig(
      * @param writeTokenFile the file with the bearer token for API writes; null if writes are disabled
      * @param healthListen the address of the port for probes; null if it is off
      * @param acknowledgeUsers the users of {@code webConfigFile} who may acknowledge without the token
+     * @hidden
      */
     public record HttpSettings(
             String host,
@@ -158,6 +197,7 @@ public record AgentConfig(
      * @param runbookUrl the runbook that notifications link to; null for the one that the agent serves
      * @param heartbeat the dead man's switch, or null
      * @param labels what the labels of all alerts share
+     * @hidden
      */
     public record NotifySettings(
             List<String> alertmanagers,
@@ -195,6 +235,7 @@ public record AgentConfig(
     /**
      * @param url where to post
      * @param secretFile the file with the signing secret
+     * @hidden
      */
     public record Webhook(String url, @Nullable Path secretFile) {
 

@@ -20,7 +20,11 @@ public final class InvalidConfigException extends Exception {
         this.omitted = omitted;
     }
 
-    /** The first problems of the file, at least one and at most {@value Problems#LIMIT}. */
+    /**
+     * The first problems of the file, at least one and at most {@value Problems#LIMIT}.
+     *
+     * @hidden
+     */
     public List<ConfigProblem> problems() {
         return problems;
     }

@@ -12,7 +12,23 @@ final class NearestWord {
     private static final int SHORTEST_STEM = 3;
 
     /** Keys of Prometheus and Alertmanager, and their equivalents here. */
-    private static final Map<String, String> EQUIVALENTS = Map.ofEntries(Map.entry("scrape-configs", "clusters"), Map.entry("job-name", "name"), Map.entry("targets", "members"), Map.entry("tls-config", "tls"), Map.entry("files", "file-sd"), Map.entry("external-labels", "labels"), Map.entry("url", "metrics"), Map.entry("http-headers", "headers"), Map.entry("api-url", "url"), Map.entry("api-url-file", "url-file"), Map.entry("webhook-configs", "webhooks"), Map.entry("slack-configs", "slack"), Map.entry("pagerduty-configs", "pagerduty"), Map.entry("email-configs", "email"), Map.entry("smarthost", "smtp"), Map.entry("auth-username", "username"));
+    private static final Map<String, String> EQUIVALENTS = Map.ofEntries(
+            Map.entry("scrape-configs", "clusters"),
+            Map.entry("job-name", "name"),
+            Map.entry("targets", "members"),
+            Map.entry("tls-config", "tls"),
+            Map.entry("files", "file-sd"),
+            Map.entry("external-labels", "labels"),
+            Map.entry("url", "metrics"),
+            Map.entry("http-headers", "headers"),
+            Map.entry("api-url", "url"),
+            Map.entry("api-url-file", "url-file"),
+            Map.entry("webhook-configs", "webhooks"),
+            Map.entry("slack-configs", "slack"),
+            Map.entry("pagerduty-configs", "pagerduty"),
+            Map.entry("email-configs", "email"),
+            Map.entry("smarthost", "smtp"),
+            Map.entry("auth-username", "username"));
 
     private NearestWord() {}
 

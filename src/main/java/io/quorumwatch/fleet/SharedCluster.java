@@ -3,7 +3,6 @@ package io.quorumwatch.fleet;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.internal.time.AgentClock;
 import java.time.Duration;

@@ -124,8 +124,8 @@ public final class RecordSampler {
     private void add(String cluster, ClusterSample sample, ObservedStatus status, Instant since, Instant now) {
         ObservationBuilder builder = observations.get(cluster);
         if (builder == null) {
-            builder = new ObservationBuilder(
-                    notBefore, records.view(cluster, now).events());
+            builder =
+                    new ObservationBuilder(notBefore, records.view(cluster, now).events());
             observations.put(cluster, builder);
         }
         if (builder.hasRecorded(sample, status, now)) {

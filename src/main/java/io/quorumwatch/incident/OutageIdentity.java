@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Outage;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +21,6 @@ public enum OutageIdentity {
     TEN_SECONDS,
     /** It is rounded up, so that it differs from every rounding of an earlier start. */
     NEXT_SECOND;
-
 
     /**
      * Returns the coarsest identity that no earlier alert can have.

@@ -24,6 +24,11 @@ public final class ClusterView {
     private List<MemberView> committee = List.of();
     private ClusterState state;
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public ClusterView(WatchPlan plan) {
         state = ClusterState.initial(plan);
         rebuild();
@@ -58,12 +63,20 @@ public final class ClusterView {
         committee = members.values().stream().filter(MemberView::inCommittee).toList();
     }
 
-    /** The state that this view shows. */
+    /**
+     * The state that this view shows.
+     *
+     * @hidden
+     */
     public ClusterState state() {
         return state;
     }
 
-    /** Who is present, linked and leading, and whether there is a quorum. */
+    /**
+     * Who is present, linked and leading, and whether there is a quorum.
+     *
+     * @hidden
+     */
     public Picture picture(Instant now) {
         return state.picture(now);
     }
@@ -117,6 +130,8 @@ public final class ClusterView {
      * Members of the committee that are seen and lead, all at one time. A page that was read before another one began to lead tells
      * nothing of the time since: its member may have lost the lead to that one, or its host with it. One that is configured under two
      * names leads once.
+     *
+     * @hidden
      */
     public List<MemberView> leaders(Instant now) {
         List<MemberView> leaders = new ArrayList<>(2);
@@ -129,28 +144,48 @@ public final class ClusterView {
         return viewOf(state.soleLeader(now));
     }
 
-    /** Whether those who vote are in their majority seen, with their group or not. */
+    /**
+     * Whether those who vote are in their majority seen, with their group or not.
+     *
+     * @hidden
+     */
     public boolean majoritySeen(Instant now) {
         return picture(now).quorum().voters().areMajority(Presence::responds);
     }
 
-    /** Whether those of whom this is so have a majority of the votes. */
+    /**
+     * Whether those of whom this is so have a majority of the votes.
+     *
+     * @hidden
+     */
     public boolean isMajority(Predicate<MemberView> which) {
         return count(member -> !member.learns() && which.test(member))
                 >= state.membership().majority();
     }
 
-    /** How many votes there are. Where the operator has said their number, learners may be left out of it already. */
+    /**
+     * How many votes there are. Where the operator has said their number, learners may be left out of it already.
+     *
+     * @hidden
+     */
     public int votes() {
         return state.membership().votes();
     }
 
-    /** How many members the committee has beside those that are configured; they are never looked at. */
+    /**
+     * How many members the committee has beside those that are configured; they are never looked at.
+     *
+     * @hidden
+     */
     public int unnamed() {
         return Math.max(0, committeeSize() - committee.size());
     }
 
-    /** How many members the committee has: as the operator says, or else those that are configured and whoever else they have bonds to. */
+    /**
+     * How many members the committee has: as the operator says, or else those that are configured and whoever else they have bonds to.
+     *
+     * @hidden
+     */
     public int committeeSize() {
         return state.membership().size();
     }
@@ -165,7 +200,11 @@ public final class ClusterView {
         return picture(now).quorum().blindSpot();
     }
 
-    /** Why somebody of the committee may be anything, being neither seen nor known to be gone; null when nobody is. */
+    /**
+     * Why somebody of the committee may be anything, being neither seen nor known to be gone; null when nobody is.
+     *
+     * @hidden
+     */
     public @Nullable UnknownReason hidden(Instant now) {
         if (picture(now).count(Presence::isSilent) == 0) {
             return null;
@@ -176,6 +215,8 @@ public final class ClusterView {
     /**
      * Whether those of the committee that we see have lost everybody that we do not see: none has a bond to them, or hears a leader who
      * may be among them. Then it is not we who are cut off, or not we alone.
+     *
+     * @hidden
      */
     public boolean peersLostTheUnseen(Instant now) {
         Picture picture = picture(now);

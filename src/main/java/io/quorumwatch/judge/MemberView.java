@@ -18,16 +18,26 @@ public final class MemberView {
     /**
      * A look that is answered so shortly before a moment shows as much as one at it: the usual distance of looks, a second, and the
      * time that an answer may take.
+     *
+     * @hidden
      */
     public static final Duration AS_GOOD = Duration.ofMillis(1500);
 
-    /** By when a member has been looked at again, as {@link #lookedAtBy} means it, after a look that showed this. */
+    /**
+     * By when a member has been looked at again, as {@link #lookedAtBy} means it, after a look that showed this.
+     *
+     * @hidden
+     */
     public static Instant nextLookAfter(Instant shown, Duration pollEvery) {
         // The looks of one tick are answered one after the other.
         return shown.plus(AS_GOOD).plus(pollEvery.dividedBy(2));
     }
 
-    /** How a member stands towards us. */
+    /**
+     * How a member stands towards us.
+     *
+     * @hidden
+     */
     public enum Sight {
         /** Its last page is fresh enough to be believed. */
         SEEN,
@@ -58,7 +68,11 @@ public final class MemberView {
         learns = inCommittee && !membership.voters().contains(name());
     }
 
-    /** The member's current state. */
+    /**
+     * The member's current state.
+     *
+     * @hidden
+     */
     public ObservedMember observed() {
         return member;
     }
@@ -76,12 +90,20 @@ public final class MemberView {
         return inCommittee;
     }
 
-    /** Whether it merely learns, by its last word: it has bonds like everybody, but no vote. One that is promoted says so. */
+    /**
+     * Whether it merely learns, by its last word: it has bonds like everybody, but no vote. One that is promoted says so.
+     *
+     * @hidden
+     */
     public boolean learns() {
         return inCommittee ? learns : signals().isTrue(Signal.LEARNER);
     }
 
-    /** How the member stands towards us at this time. */
+    /**
+     * How the member stands towards us at this time.
+     *
+     * @hidden
+     */
     public Sight sight(Instant now) {
         return switch (member.reachability(now)) {
             case REACHABLE -> Sight.SEEN;
@@ -100,13 +122,21 @@ public final class MemberView {
         return signals().isTrue(Signal.IN_GROUP) && seen(now);
     }
 
-    /** Whether what is known of it, or that nothing answers there, is as good as from a look at that time or later. */
+    /**
+     * Whether what is known of it, or that nothing answers there, is as good as from a look at that time or later.
+     *
+     * @hidden
+     */
     public boolean lookedAtBy(Instant moment, Instant now) {
         MemberReading look = joined(now) ? page() : last();
         return look != null && !look.answeredAt().isBefore(moment.minus(AS_GOOD));
     }
 
-    /** Whether there has been a look at it at that time or later, or one as good, with whatever result. */
+    /**
+     * Whether there has been a look at it at that time or later, or one as good, with whatever result.
+     *
+     * @hidden
+     */
     public boolean triedBy(Instant moment) {
         MemberReading last = last();
         return last != null && !last.answeredAt().isBefore(moment.minus(AS_GOOD));
@@ -127,7 +157,11 @@ public final class MemberView {
         return looked() ? UnknownReason.MEMBER_UNSEEN : UnknownReason.NOT_LOOKED_YET;
     }
 
-    /** The last look, also a failed one; null before the first. */
+    /**
+     * The last look, also a failed one; null before the first.
+     *
+     * @hidden
+     */
     public @Nullable MemberReading last() {
         return member.latest();
     }
@@ -142,7 +176,11 @@ public final class MemberView {
         return member.previousSuccess();
     }
 
-    /** What it said of its own role in its latest successful scrape. */
+    /**
+     * What it said of its own role in its latest successful scrape.
+     *
+     * @hidden
+     */
     public Claim claim() {
         return Claim.of(signals());
     }
@@ -155,12 +193,18 @@ public final class MemberView {
     /**
      * Since when it has been seen to lead. What its pages say of the time before it came in sight, or came back, is left out: a process
      * that stood still goes on where it was, and nobody saw it lead in between.
+     *
+     * @hidden
      */
     public Instant leadsSince() {
         return member.leadsSince();
     }
 
-    /** Failed looks in a row, extra looks not counted. */
+    /**
+     * Failed looks in a row, extra looks not counted.
+     *
+     * @hidden
+     */
     public int failures() {
         return member.failures();
     }
@@ -170,12 +214,20 @@ public final class MemberView {
         return member.failingSince();
     }
 
-    /** When we saw it begin anew; null when we never did. */
+    /**
+     * When we saw it begin anew; null when we never did.
+     *
+     * @hidden
+     */
     public @Nullable Instant startedAt() {
         return member.lifecycle().startedAt();
     }
 
-    /** When we saw its group appear on its page after it had not been there; null when it was there from our first look. */
+    /**
+     * When we saw its group appear on its page after it had not been there; null when it was there from our first look.
+     *
+     * @hidden
+     */
     public @Nullable Instant joinedAt() {
         return member.lifecycle().joinedAt();
     }

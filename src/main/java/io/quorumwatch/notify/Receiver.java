@@ -21,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param source a fingerprint of its URL and secret settings, which identifies it when its routing changes
  * @param integration follows from the configuration, and so has no part in equality
  */
-public record Receiver(
-        String id, String key, String source, ReceiverConfig config, Integration integration) {
+public record Receiver(String id, String key, String source, ReceiverConfig config, Integration integration) {
 
     /** Returns the secret itself or the name of its file, for fingerprints only. */
     static String secret(ReceiverConfig config) {

@@ -1,11 +1,11 @@
 package io.quorumwatch.notify;
 
-import java.util.stream.Stream;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Outage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes one receiver's {@link AlertTable} follow the incidents. */
@@ -32,9 +32,8 @@ final class Reconciler {
     /** Makes the cluster's alerts match the latest state of its incident. New ones are not sent before {@code heldUntilNanos}. */
     void update(Incident incident, ClusterContext context, long heldUntilNanos) {
         Outage outage = Outage.of(incident);
-        boolean outageApart = outage != null
-                && channels.contains(Channel.OUTAGE)
-                && !isInOnCallAlert(outage, context.alias());
+        boolean outageApart =
+                outage != null && channels.contains(Channel.OUTAGE) && !isInOnCallAlert(outage, context.alias());
         boolean outageOpen = openAlert(table.get(context.alias(), Channel.OUTAGE.key())) != null;
         AlertRules rules = new AlertRules(receiver, incident, context, outageApart, outageOpen);
         for (Channel channel : channels) {
@@ -146,7 +145,7 @@ final class Reconciler {
         if (open == null) {
             return start;
         }
-        boolean unchanged =  Objects.equals(start, protocol.legacyOutageStart(new LegacyOutage(open.content())));
+        boolean unchanged = Objects.equals(start, protocol.legacyOutageStart(new LegacyOutage(open.content())));
         return unchanged ? open.outageStart() : start;
     }
 

@@ -89,13 +89,12 @@ final class ClusterSamples {
     private @Nullable ClusterSample sample(String name, Instant now) {
         ClusterSnapshot own = local.cluster(name);
         if (own == null) {
- return null;
- }
+            return null;
+        }
         FleetView.Watcher other = shownPeer(name);
-            ServiceTimeline timeline = own.state().timeline();
-            boolean disputed = timeline.isDown() && other != null && serves(other, now) && hasFreshScrapes(name, other);
-            return new ClusterSample(
-                    timeline.counted(), own.state(), disputed, isPlanned(name, now), incidents.open(name));
+        ServiceTimeline timeline = own.state().timeline();
+        boolean disputed = timeline.isDown() && other != null && serves(other, now) && hasFreshScrapes(name, other);
+        return new ClusterSample(timeline.counted(), own.state(), disputed, isPlanned(name, now), incidents.open(name));
     }
 
     /** The agent whose health is shown, unless it is this one. Among agents that see as much, that is the most pessimistic. */

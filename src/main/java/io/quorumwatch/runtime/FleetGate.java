@@ -8,12 +8,10 @@ import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.notify.DeliveryGate;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the notifier send only what no other agent has delivered. */
 record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
-
 
     @Override
     public boolean handles(String cluster) {

@@ -38,7 +38,20 @@ class ReleasedNamesTest {
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
 
     /** The undocumented aliases of the last release, with the keys that replace them. */
-    private static final Map<String, String> REMOVED_KEYS = Map.ofEntries(Map.entry("http-headers", "headers"), Map.entry("proxy", "proxy-url"), Map.entry("api-url", "url"), Map.entry("api-url-file", "url-file"), Map.entry("webhook-configs", "webhooks"), Map.entry("slack-configs", "slack"), Map.entry("pagerduty-configs", "pagerduty"), Map.entry("email-configs", "email"), Map.entry("smarthost", "smtp"), Map.entry("auth-username", "username"), Map.entry("files", "file"), Map.entry("clusters", "cluster"), Map.entry("audiences", "audience"));
+    private static final Map<String, String> REMOVED_KEYS = Map.ofEntries(
+            Map.entry("http-headers", "headers"),
+            Map.entry("proxy", "proxy-url"),
+            Map.entry("api-url", "url"),
+            Map.entry("api-url-file", "url-file"),
+            Map.entry("webhook-configs", "webhooks"),
+            Map.entry("slack-configs", "slack"),
+            Map.entry("pagerduty-configs", "pagerduty"),
+            Map.entry("email-configs", "email"),
+            Map.entry("smarthost", "smtp"),
+            Map.entry("auth-username", "username"),
+            Map.entry("files", "file"),
+            Map.entry("clusters", "cluster"),
+            Map.entry("audiences", "audience"));
 
     @Test
     void keepsMetricsSignalsConditionsCausesAndLimits() throws IOException {
@@ -67,7 +80,8 @@ class ReleasedNamesTest {
                 .filteredOn(key -> isUnknown(file, template, key))
                 .allSatisfy(key -> {
                     assertThat(REMOVED_KEYS).containsKey(key);
-                    assertThatThrownBy(() -> ConfigLoader.parse(template.replace("KEY", key), Path.of("test.yaml"), VOCABULARY))
+                    assertThatThrownBy(() ->
+                                    ConfigLoader.parse(template.replace("KEY", key), Path.of("test.yaml"), VOCABULARY))
                             .hasMessageContaining("did you mean \"" + REMOVED_KEYS.get(key) + "\"");
                 });
     }

@@ -133,13 +133,18 @@ class EmbeddingExampleVertxTest {
                 "src/docs/java/embedding.md",
                 "src/docs/java/watchers.md",
                 "src/docs/java/event-bus.md",
-                "src/docs/java/raft.md"
+                "src/docs/java/raft.md",
+                "src/test/resources/released/8400ddb1/java-examples.txt"
             })
     void everyJavaBlockOfThePageIsCompiled(Path page) throws IOException {
         String source = sourceOf(getClass())
                 + sourceOf(FleetSubscriber.class)
                 + sourceOf(ClusterFollower.class)
                 + sourceOf(ClusterMonitor.class)
+                + Files.readString(Path.of("src/it/host/src/main/java/example/BridgeFollower.java"))
+                + Files.readString(Path.of("src/it/host/src/main/java/example/JraftAdapter.java"))
+                + Files.readString(Path.of("src/it/host/src/main/java/example/RaftAdapter.java"))
+                + sourceOf(OrderIntake.class)
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/StubbedAgentVertxTest.java"))
                 + sourceOf(OrderIntakeVertxTest.class)
                 + sourceOf(ReadinessCheckVertxTest.class)

@@ -22,6 +22,7 @@ import io.quorumwatch.state.ScrapeRound;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.WatcherHeartbeat;
 import io.quorumwatch.testing.Waiting;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import java.time.Duration;
@@ -283,13 +284,15 @@ class HealthAggregatorVertxTest {
         }
     }
 
-    /** Waits for something that is not published, by asking again at the pace of answers. */
+    /** Waits for something that is not published, by asking again at the pace of the event loop. */
     private HealthReport shown(Predicate<HealthReport> wanted) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(Waiting.SECONDS);
         while (System.nanoTime() < deadline) {
-            Message<HealthReport> answer = await(vertx.eventBus().request(Addresses.HEALTH_REQUEST, null));
-            if (wanted.test(answer.body())) {
-                return answer.body();
+            Promise<HealthReport> next = Promise.promise();
+            vertx.runOnContext(now -> next.complete(snapshot.report()));
+            HealthReport report = await(next.future());
+            if (wanted.test(report)) {
+                return report;
             }
         }
         throw new AssertionError("not shown in time: " + snapshot.report());

@@ -160,7 +160,7 @@ class PagingWorldTest {
     private int maxWakeUps(Disturbance disturbance, Instant since) {
         Layout layout = world.layout;
         int wakeUps = layout.independent() ? layout.agents() : 1;
-        
+
         wakeUps += disturbance != Disturbance.NONE && world.hasLesserPageWithOneWitness() ? 1 : 0;
         return wakeUps
                 + switch (disturbance) {

@@ -3,27 +3,27 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.incident.journal.ClusterMemory;
+import io.quorumwatch.incident.journal.Journal;
+import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.testing.Waiting;
+import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.provider.ValueSource;
-import io.quorumwatch.incident.journal.Journal;
-import io.quorumwatch.internal.disk.StateDirectories;
-import io.quorumwatch.incident.journal.ClusterMemory;
-import io.quorumwatch.internal.time.AgentClock;
-import io.quorumwatch.testing.Waiting;
-import io.vertx.core.Vertx;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agent starts on the state directory of an earlier release, in the middle of an outage. */
 @ExtendWith(VertxExtension.class)
@@ -35,17 +35,34 @@ class ReleasedAlertsVertxTest {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"cb43af44", "e58e805a", "5764e7b9", "39af69a8", "343d1c9e", "13a7a97d", "2df84bb3", "a258d5fa", "8400ddb1"})
+    @ValueSource(
+            strings = {
+                "cb43af44",
+                "e58e805a",
+                "5764e7b9",
+                "39af69a8",
+                "343d1c9e",
+                "13a7a97d",
+                "2df84bb3",
+                "a258d5fa",
+                "8400ddb1"
+            })
     void anOpenAlertContinuesAndResolvesUnderItsKeyAndLabels(String release, Vertx vertx) throws Exception {
         for (String name : List.of(DeliveryFile.NAME, "journal-00000001.jsonl")) {
             Files.copy(Path.of("src/test/resources/released", release, "journal", name), directory.resolve(name));
         }
         Files.createFile(directory.resolve(DeliveryFile.MARKER));
         var state = StateDirectories.of(directory);
-        List<StoredAlert> stored = new DeliveryFile(state).open().orElseThrow().alerts().stream()
-                .filter(each -> each.opened() && !each.alert().resolved() && each.alert().cluster().equals("kv"))
-                .toList();
-        Alert latest = stored.stream().map(StoredAlert::alert).max(Comparator.comparing(each -> each.content().at())).orElseThrow();
+        List<StoredAlert> stored = new DeliveryFile(state)
+                .open().orElseThrow().alerts().stream()
+                        .filter(each -> each.opened()
+                                && !each.alert().resolved()
+                                && each.alert().cluster().equals("kv"))
+                        .toList();
+        Alert latest = stored.stream()
+                .map(StoredAlert::alert)
+                .max(Comparator.comparing(each -> each.content().at()))
+                .orElseThrow();
         Instant now = latest.content().at().plusSeconds(60);
         Journal journal = new Journal(state, "released", new Failing(), new FixedClock(now, 0));
         String deployment = Waiting.await(vertx.deployVerticle(journal));
@@ -71,14 +88,17 @@ class ReleasedAlertsVertxTest {
         Set<String> keys = alertsAt(world.pagerDuty, stored).stream()
                 .map(each -> "a " + AlertText.dedupKey(each))
                 .collect(Collectors.toSet());
-        Set<Map<String, ?>> labels = alertsAt(world.alertmanager, stored).stream().map(AlertText::labels).collect(Collectors.toSet());
+        Set<Map<String, ?>> labels = alertsAt(world.alertmanager, stored).stream()
+                .map(AlertText::labels)
+                .collect(Collectors.toSet());
         assertThat(keys.size() + labels.size()).isPositive();
         if (!keys.isEmpty()) {
             assertThat(world.pagerDuty.messages).extracting(Message::key).hasSameElementsAs(keys);
         }
         if (!labels.isEmpty()) {
             assertThat(world.alertmanager.messages)
-                    .<Map<String, ?>>extracting(each -> each.json().getJsonObject("labels").getMap())
+                    .<Map<String, ?>>extracting(
+                            each -> each.json().getJsonObject("labels").getMap())
                     .hasSameElementsAs(labels);
         }
         for (ModelReceiver pager : List.of(world.pagerDuty, world.alertmanager)) {
@@ -92,12 +112,24 @@ class ReleasedAlertsVertxTest {
     private void storeForTheSimulatedReceiver(StoredAlert alert) {
         ReceiverNames.of(world.settings()).keySet().stream()
                 .filter(each -> alert.source().startsWith(each.kind().key()))
-                .forEach(each -> world.agent().store(new StoredAlert(each.id(), each.source(), alert.channel(), alert.alert(),
-                        alert.delivered(), alert.opened(), alert.destination(), alert.retired(), alert.expiresAt())));
+                .forEach(each -> world.agent()
+                        .store(new StoredAlert(
+                                each.id(),
+                                each.source(),
+                                alert.channel(),
+                                alert.alert(),
+                                alert.delivered(),
+                                alert.opened(),
+                                alert.destination(),
+                                alert.retired(),
+                                alert.expiresAt())));
     }
 
     private static List<Alert> alertsAt(ModelReceiver receiver, List<StoredAlert> stored) {
-        return stored.stream().filter(each -> each.source().startsWith(receiver.kind.key())).map(StoredAlert::alert).toList();
+        return stored.stream()
+                .filter(each -> each.source().startsWith(receiver.kind.key()))
+                .map(StoredAlert::alert)
+                .toList();
     }
 
     private record FixedClock(Instant wall, long nanos) implements AgentClock {}

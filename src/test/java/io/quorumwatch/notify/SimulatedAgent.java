@@ -123,8 +123,8 @@ final class SimulatedAgent
     }
 
     void store(StoredAlert alert) {
- disk.put(alert.key(), alert);
- }
+        disk.put(alert.key(), alert);
+    }
 
     void wipe() {
         disk.clear();
@@ -255,8 +255,8 @@ final class SimulatedAgent
     @Override
     public OutageIdentity identityOf(String cluster, Outage outage) {
         if (world.legacyOutage) {
- return OutageIdentity.LEGACY;
- }
+            return OutageIdentity.LEGACY;
+        }
         return world.identities.get(List.of(cluster, outage.alertStart()));
     }
 

@@ -58,7 +58,6 @@ public final class LogOptions {
                 throw CommandFailure.usage(
                         "--log.level: found '" + level + "', expected one of debug, info, warn, error");
         };
-        
     }
 
     private LogFormat format() {

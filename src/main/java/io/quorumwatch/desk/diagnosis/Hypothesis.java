@@ -60,7 +60,11 @@ public record Hypothesis(
             return new Reach(from, happenedAt, overAt, tentative, repaired, inNetwork);
         }
 
-        /** This reach for a fault that comes and goes: between two interruptions, it causes nothing new. */
+        /**
+         * This reach for a fault that comes and goes: between two interruptions, it causes nothing new.
+         *
+         * @hidden
+         */
         public Reach during(Episodes episodes) {
             Instant quietSince = episodes.endedAt();
             Instant end = quietSince == null ? null : quietSince.plus(CaseFile.SETTLES);
@@ -131,17 +135,29 @@ public record Hypothesis(
                 && required.stream().allMatch(Fact::isTrue);
     }
 
-    /** Whether something that it needs is known not to be so. */
+    /**
+     * Whether something that it needs is known not to be so.
+     *
+     * @hidden
+     */
     public boolean isNotSo() {
         return anyIs(Truth.FALSE, required);
     }
 
-    /** Whether something is known to be true that cannot be when it is the cause. */
+    /**
+     * Whether something is known to be true that cannot be when it is the cause.
+     *
+     * @hidden
+     */
     public boolean ruledOut() {
         return anyIs(Truth.TRUE, excluding);
     }
 
-    /** How well it is supported; null when it is ruled out or nothing that it needs is known to be true. */
+    /**
+     * How well it is supported; null when it is ruled out or nothing that it needs is known to be true.
+     *
+     * @hidden
+     */
     @Nullable
     public Likelihood likelihood() {
         if (ruledOut() || anyIs(Truth.FALSE, required) || !anyIs(Truth.TRUE, required)) {

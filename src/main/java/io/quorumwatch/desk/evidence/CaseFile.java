@@ -35,7 +35,11 @@ import org.jspecify.annotations.Nullable;
 /** The evidence about one cluster: a view of its {@link ClusterHistory}, with verdicts and maintenance windows. Not thread-safe. */
 public final class CaseFile {
 
-    /** See {@link MemberHistory#SETTLE_TIME}. */
+    /**
+     * See {@link MemberHistory#SETTLE_TIME}.
+     *
+     * @hidden
+     */
     public static final Duration SETTLES = MemberHistory.SETTLE_TIME;
 
     private final ClusterHistory history;
@@ -48,12 +52,21 @@ public final class CaseFile {
     private @Nullable LinkGraph shapedFrom;
     private List<Maintenance> windows = List.of();
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public CaseFile(WatchPlan plan) {
         history = new ClusterHistory(plan);
         updateMembers();
     }
 
-    /** Applies another plan, and drops the evidence about members that it lacks. */
+    /**
+     * Applies another plan, and drops the evidence about members that it lacks.
+     *
+     * @hidden
+     */
     public void change(WatchPlan changed) {
         history.reconfigure(changed);
         updateMembers();
@@ -72,7 +85,11 @@ public final class CaseFile {
         committee = members.values().stream().filter(MemberCase::inCommittee).toList();
     }
 
-    /** Continues with what an earlier agent saw of the members that have stopped, which this one cannot observe again. */
+    /**
+     * Continues with what an earlier agent saw of the members that have stopped, which this one cannot observe again.
+     *
+     * @hidden
+     */
     public void restore(Incident incident) {
         Set<String> stopped = incident.causes().stream()
                 .filter(cause -> cause.proven() && cause.cause().equals("member-stopped"))
@@ -88,12 +105,20 @@ public final class CaseFile {
         }
     }
 
-    /** Replaces the maintenance windows, which may include those of other clusters. */
+    /**
+     * Replaces the maintenance windows, which may include those of other clusters.
+     *
+     * @hidden
+     */
     public void declare(Collection<Maintenance> declared) {
         windows = List.copyOf(declared);
     }
 
-    /** The windows on this cluster or any of its members. Discovery can drop a member for a moment during its restart. */
+    /**
+     * The windows on this cluster or any of its members. Discovery can drop a member for a moment during its restart.
+     *
+     * @hidden
+     */
     public List<Maintenance> maintenance() {
         return windows.stream()
                 .filter(window -> window.isOn(plan().watched())
@@ -103,12 +128,20 @@ public final class CaseFile {
                 .toList();
     }
 
-    /** Like {@link #read(ClusterState)}, for a caller that has no shared state. */
+    /**
+     * Like {@link #read(ClusterState)}, for a caller that has no shared state.
+     *
+     * @hidden
+     */
     public boolean read(MemberReading reading) {
         return members.containsKey(reading.member()) && read(state().with(reading));
     }
 
-    /** Records the state after a scrape, and returns whether the evidence changed. */
+    /**
+     * Records the state after a scrape, and returns whether the evidence changed.
+     *
+     * @hidden
+     */
     public boolean read(ClusterState next) {
         List<MemberHistory> group = history.group();
         boolean changed = history.accept(next, stands(Condition.PARTITION));
@@ -131,6 +164,11 @@ public final class CaseFile {
         return changed;
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public void hear(LogEvent event) {
         MemberCase member = members.get(event.member());
         if (member == null) {
@@ -148,7 +186,11 @@ public final class CaseFile {
         }
     }
 
-    /** Stores a verdict that is not in the cluster's table, and returns whether it is a change. */
+    /**
+     * Stores a verdict that is not in the cluster's table, and returns whether it is a change.
+     *
+     * @hidden
+     */
     public boolean hear(Verdict verdict) {
         boolean changed = verdicts.hear(verdict);
         if (Condition.PARTITION.isOf(verdict)) {
@@ -157,7 +199,11 @@ public final class CaseFile {
         return changed;
     }
 
-    /** Adopts the cluster's next verdict table, and returns whether it is a change. */
+    /**
+     * Adopts the cluster's next verdict table, and returns whether it is a change.
+     *
+     * @hidden
+     */
     public boolean accept(TableChange change) {
         boolean changed = verdicts.accept(change);
         if (changed && change.update().concern() == Concern.BOND) {
@@ -176,15 +222,29 @@ public final class CaseFile {
         }
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public ClusterHistory history() {
         return history;
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public ClusterState state() {
         return history.state();
     }
 
-    /** Who was present, linked and leading at the latest scrape, and whether there was a quorum. */
+    /**
+     * Who was present, linked and leading at the latest scrape, and whether there was a quorum.
+     *
+     * @hidden
+     */
     public Picture picture() {
         return history.picture();
     }
@@ -193,17 +253,29 @@ public final class CaseFile {
         return history.plan();
     }
 
-    /** The parts that the links within the consensus group form. */
+    /**
+     * The parts that the links within the consensus group form.
+     *
+     * @hidden
+     */
     public CommitteeShape shape() {
         return shape;
     }
 
-    /** The causes and remedies of the cluster's profile. */
+    /**
+     * The causes and remedies of the cluster's profile.
+     *
+     * @hidden
+     */
     public Runbook runbook() {
         return Runbook.of(plan().catalogue());
     }
 
-    /** The system's own noun for a generic term, such as {@code link}. */
+    /**
+     * The system's own noun for a generic term, such as {@code link}.
+     *
+     * @hidden
+     */
     public String term(String term) {
         return plan().catalogue().term(term);
     }
@@ -225,37 +297,66 @@ public final class CaseFile {
         return history.leaders();
     }
 
-    /** The size of the consensus group, including members that are not monitored. */
+    /**
+     * The size of the consensus group, including members that are not monitored.
+     *
+     * @hidden
+     */
     public int size() {
         return state().membership().size();
     }
 
-    /** The number of votes that a quorum needs. */
+    /**
+     * The number of votes that a quorum needs.
+     *
+     * @hidden
+     */
     public int majority() {
         return picture().quorum().voters().majority();
     }
 
-    /** How the consensus group started. */
+    /**
+     * How the consensus group started.
+     *
+     * @hidden
+     */
     public Beginning beginning() {
         return beginning;
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public MissingEdges missingEdges() {
         return missingEdges;
     }
 
-    /** Whether the profile declares that nothing is committed without a majority, so that a partition leaves at most one side working. */
+    /**
+     * Whether the profile declares that nothing is committed without a majority, so that a partition leaves at most one side working.
+     *
+     * @hidden
+     */
     public boolean commitsNeedMajority() {
         return committee.stream().anyMatch(member -> member.observed().signals().has(Signal.MAJORITY_INDEX));
     }
 
-    /** How many group members report that they have joined. */
+    /**
+     * How many group members report that they have joined.
+     *
+     * @hidden
+     */
     public int joined() {
         return (int)
                 committee.stream().filter(member -> member.claim().isInGroup()).count();
     }
 
-    /** Whether no member responds or even refuses a connection. */
+    /**
+     * Whether no member responds or even refuses a connection.
+     *
+     * @hidden
+     */
     public boolean nobodyAnswers() {
         return members.values().stream().noneMatch(member -> member.answers() || member.gone());
     }
@@ -277,6 +378,11 @@ public final class CaseFile {
                 .orElse(null);
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public StandingVerdicts verdicts() {
         return verdicts;
     }

@@ -49,7 +49,11 @@ public record Fact(Truth truth, Supplier<String> words) {
                 : at.truncatedTo(ChronoUnit.SECONDS).toString();
     }
 
-    /** Facts as a person would write them. */
+    /**
+     * Facts as a person would write them.
+     *
+     * @hidden
+     */
     public static String inWords(Map<String, Object> facts) {
         return facts.entrySet().stream()
                 .map(fact -> fact.getKey().replace('_', ' ') + " " + fact.getValue())

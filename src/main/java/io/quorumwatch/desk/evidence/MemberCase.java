@@ -70,6 +70,7 @@ public final class MemberCase {
      *
      * @param peer the peer that the line names, by its configured name if that is known
      * @param aboutOther whether the line is about that peer, another member
+     * @hidden
      */
     public void hear(LogEvent event, @Nullable String peer, boolean aboutOther) {
         boolean ownClockOrImage = event.kind() == EventKind.IMAGE_REFUSED || event.kind() == EventKind.CLOCK_OFF;
@@ -93,7 +94,11 @@ public final class MemberCase {
         }
     }
 
-    /** Records that it was stopped for a fault that a plain start would bring back. That holds until it responds again. */
+    /**
+     * Records that it was stopped for a fault that a plain start would bring back. That holds until it responds again.
+     *
+     * @hidden
+     */
     public void markFenced() {
         fenced = true;
     }
@@ -117,11 +122,20 @@ public final class MemberCase {
         }
     }
 
-    /** Its address among its peers, if that has changed since this time; otherwise null. */
+    /**
+     * Its address among its peers, if that has changed since this time; otherwise null.
+     *
+     * @hidden
+     */
     public @Nullable String addressChangedSince(Instant time) {
         return movedAt == null || movedAt.isBefore(time) ? null : listedAddress;
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public MemberHistory history() {
         return history;
     }
@@ -134,6 +148,11 @@ public final class MemberCase {
         return history.name();
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public MemberConfig member() {
         return observed().config();
     }
@@ -146,22 +165,38 @@ public final class MemberCase {
         return cluster.group().contains(history);
     }
 
-    /** Whether it is there, by all witnesses. */
+    /**
+     * Whether it is there, by all witnesses.
+     *
+     * @hidden
+     */
     public Presence presence() {
         return cluster.picture().presence(name());
     }
 
-    /** What it says of its own role; nothing if its latest scrape failed. */
+    /**
+     * What it says of its own role; nothing if its latest scrape failed.
+     *
+     * @hidden
+     */
     public Claim claim() {
         return answers() ? presence().claim() : Claim.NONE;
     }
 
-    /** What it says of its links; nothing if its latest scrape failed. */
+    /**
+     * What it says of its links; nothing if its latest scrape failed.
+     *
+     * @hidden
+     */
     public LinkReport links() {
         return answers() ? cluster.picture().links().reportOf(name()) : LinkReport.NONE;
     }
 
-    /** Whether all peers have been linked to it again for longer than the peer timeout, although its scrapes still fail. */
+    /**
+     * Whether all peers have been linked to it again for longer than the peer timeout, although its scrapes still fail.
+     *
+     * @hidden
+     */
     public boolean isRelinked() {
         return history.outage().isRelinkedFor(LinkGraph.peerTimeout(cluster.plan()));
     }
@@ -170,11 +205,20 @@ public final class MemberCase {
         return cluster;
     }
 
-    /** The result of the latest scrape. */
+    /**
+     * The result of the latest scrape.
+     *
+     * @hidden
+     */
     public LastLook look() {
         return new LastLook(observed().latest());
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public boolean lostItsName() {
         return observed().lostItsName();
     }
@@ -193,7 +237,11 @@ public final class MemberCase {
         return observed().failingSince();
     }
 
-    /** Since when every scrape has failed in the same way; null while the member responds. */
+    /**
+     * Since when every scrape has failed in the same way; null while the member responds.
+     *
+     * @hidden
+     */
     public @Nullable Instant sameFailureSince() {
         return refusingSince != null ? refusingSince : history.outage().since();
     }
@@ -203,7 +251,11 @@ public final class MemberCase {
         return presence().has(Presence.Witness.REFUSES);
     }
 
-    /** Whether it logged during an outage and then timed out again. A process that resumes logs before it responds. */
+    /**
+     * Whether it logged during an outage and then timed out again. A process that resumes logs before it responds.
+     *
+     * @hidden
+     */
     public boolean worksSilently() {
         Instant asked = look().askedAt();
         return look().isSilent() && asked != null && history.outage().loggedBefore(asked);
@@ -214,7 +266,11 @@ public final class MemberCase {
         return answers() ? history.replication().stuckSince() : null;
     }
 
-    /** Whether its process had ever run at the latest scrape. A start that was logged later does not explain that scrape. */
+    /**
+     * Whether its process had ever run at the latest scrape. A start that was logged later does not explain that scrape.
+     *
+     * @hidden
+     */
     public boolean everStarted() {
         return page() != null || seenByEarlierAgent || loggedUpBeforeScrape || (!looked() && events.saidUp());
     }
@@ -226,16 +282,29 @@ public final class MemberCase {
         return connectivity.respondedSinceRefusal() || (refused == null ? everStarted() : events.saidUpSince(refused));
     }
 
-    /** See {@link MemberHistory#resumedAfter}. */
+    /**
+     * See {@link MemberHistory#resumedAfter}.
+     *
+     * @hidden
+     */
     public boolean resumedAfter(Instant time) {
         return history.resumedAfter(time);
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public Connectivity connectivity() {
         return observed().connectivity();
     }
 
-    /** Whether it had responded before this time. */
+    /**
+     * Whether it had responded before this time.
+     *
+     * @hidden
+     */
     public boolean seenBefore(Instant time) {
         Instant first = observed().connectivity().firstSuccessAt();
         return first != null && first.isBefore(time);
@@ -248,21 +317,38 @@ public final class MemberCase {
         return start == null ? joined : Instants.later(joined, start);
     }
 
-    /** See {@link MemberHistory#settledAt}. */
+    /**
+     * See {@link MemberHistory#settledAt}.
+     *
+     * @hidden
+     */
     public @Nullable Instant startOverAt() {
         return history.settledAt();
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public RecentTimes starts() {
         return RecentTimes.of(history.starts().times());
     }
 
-    /** See {@link io.quorumwatch.state.StartHistory#lastScrapeBeforeStart}. */
+    /**
+     * See {@link io.quorumwatch.state.StartHistory#lastScrapeBeforeStart}.
+     *
+     * @hidden
+     */
     public @Nullable Instant lastSeenBeforeAStart(Instant after) {
         return history.starts().lastScrapeBeforeStart(after);
     }
 
-    /** When it stopped responding. */
+    /**
+     * When it stopped responding.
+     *
+     * @hidden
+     */
     public RecentTimes breaks() {
         return RecentTimes.of(observed().connectivity().interruptions());
     }
@@ -277,6 +363,11 @@ public final class MemberCase {
         return reading == null ? null : reading.group();
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public @Nullable String network() {
         MemberReading reading = page();
         return reading == null ? null : reading.network();
@@ -290,11 +381,20 @@ public final class MemberCase {
                 && !history.refusals().isSettledSince(at);
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public Participation participation() {
         return observed().participation();
     }
 
-    /** Since when it has responded without being in its group; null if it does not. */
+    /**
+     * Since when it has responded without being in its group; null if it does not.
+     *
+     * @hidden
+     */
     public @Nullable Instant outsideSince() {
         return answers() ? participation().outsideSince() : null;
     }
@@ -312,10 +412,20 @@ public final class MemberCase {
                 && !events.showPart(connectivity().refusedAt());
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public LastEvents events() {
         return events;
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public RefusalHistory refusals() {
         return history.refusals();
     }
@@ -325,11 +435,20 @@ public final class MemberCase {
         return observed().lastSuccess();
     }
 
+    /**
+     * Internal.
+     *
+     * @hidden
+     */
     public LogWitness log() {
         return log;
     }
 
-    /** Whether it reports its link to the peer as up; null if it does not name the peer, or does not respond. */
+    /**
+     * Whether it reports its link to the peer as up; null if it does not name the peer, or does not respond.
+     *
+     * @hidden
+     */
     public @Nullable Boolean linkedTo(MemberCase peer) {
         return links().names(peer.name()) ? links().to(peer.name()) == LinkState.UP : null;
     }

@@ -5,8 +5,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
@@ -177,9 +175,9 @@ public final class StateDirectory implements AutoCloseable {
     /** In reverse, so that an agent that gets the first lock also gets the others. */
     private void unlock() throws IOException {
         DirectoryLock held = lock;
- lock = null;
- if (held != null) {
- held.close();
+        lock = null;
+        if (held != null) {
+            held.close();
         }
     }
 

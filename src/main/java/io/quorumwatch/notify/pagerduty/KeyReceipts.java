@@ -3,7 +3,6 @@ package io.quorumwatch.notify.pagerduty;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
-import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Receipts;
 import java.time.Instant;
 import java.util.Objects;
@@ -38,8 +37,7 @@ record KeyReceipts(Receipts receipts) {
         if (receipts.supersede(alert)) {
             return true;
         }
-        return !isResolvedWithOtherLabels(alert)
-                && receipts.cover(alert);
+        return !isResolvedWithOtherLabels(alert) && receipts.cover(alert);
     }
 
     private boolean haveKeyOf(Alert outage) {
