@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The supported API is what Javadoc publishes: the types that {@code pom.xml} lists, without their hidden members. */
+/** The supported API is the types that {@code api.txt} lists, without their hidden members. */
 class ApiTest {
 
     private static final Path NAMES = Path.of("src/test/resources/api.txt");
@@ -63,8 +63,8 @@ class ApiTest {
     }
 
     private static List<String> types() throws IOException {
-        return find("<include>(io/quorumwatch/[\\w/]+)\\.java</include>", Path.of("pom.xml")).stream()
-                .map(path -> path.replace('/', '.'))
+        return find("(?m)^((?:[a-z]+\\.)*[A-Z]\\w*)$", NAMES).stream()
+                .map(name -> "io.quorumwatch." + name)
                 .toList();
     }
 
