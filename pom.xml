@@ -1051,6 +1051,23 @@
                   <legacyMode>true</legacyMode>
                   <quiet>true</quiet>
                   <use>false</use>
+                  <!-- The packages of the API. Their other public types are marked @hidden, which ApiTest checks. -->
+                  <sourceFileIncludes>
+                    <include>io/quorumwatch/*.java</include>
+                    <include>io/quorumwatch/bus/*.java</include>
+                    <include>io/quorumwatch/catalogue/*.java</include>
+                    <include>io/quorumwatch/config/*.java</include>
+                    <include>io/quorumwatch/custom/*.java</include>
+                    <include>io/quorumwatch/desk/diagnosis/*.java</include>
+                    <include>io/quorumwatch/desk/evidence/*.java</include>
+                    <include>io/quorumwatch/fleet/transport/hazelcast/*.java</include>
+                    <include>io/quorumwatch/judge/*.java</include>
+                    <include>io/quorumwatch/raft/*.java</include>
+                    <include>io/quorumwatch/subscriber/*.java</include>
+                  </sourceFileIncludes>
+                  <additionalOptions>
+                    <additionalOption>-sourcepath '${project.build.sourceDirectory}'</additionalOption>
+                  </additionalOptions>
                   <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
                 </configuration>
               </execution>

@@ -5,7 +5,11 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.log.Logging;
 import java.util.Locale;
 
-/** The program. */
+/**
+ * The program.
+ *
+ * @hidden
+ */
 public final class Quorumwatch {
 
     private Quorumwatch() {}

@@ -10,6 +10,7 @@ import java.time.Instant;
  * @param pagesAfter before this time no condition may go beyond {@code warning} on what is seen now
  * @param reason {@code paused} or {@code clock-jumped}
  * @param lostMillis how long the agent had not been running, or how far the clock jumped
+ * @hidden
  */
 public record AgentDoubt(Instant at, Instant until, Instant pagesAfter, String reason, long lostMillis)
         implements BusMessage {

@@ -1,6 +1,10 @@
 package io.quorumwatch.bus;
 
-/** Who is to be told of a condition. */
+/**
+ * Who is to be told of a condition.
+ *
+ * @hidden
+ */
 public enum Audience implements Word {
     ON_CALL("on-call"),
     TEE_OPERATOR("tee-operator"),

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param queuedBlocks blocks that wait for a scan, or for the confirmation of an empty result
  * @param scanLagSeconds the estimated age, relative to the head, of the oldest block that waits for a scan
  * @param lastError the node's latest error while blocks or messages are outstanding
+ * @hidden
  */
 public record ChainProgress(
         String chain,

@@ -15,7 +15,11 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** An immutable sorted map with fixed keys. A version with another value shares the keys and all chunks of values but one. */
+/**
+ * An immutable sorted map with fixed keys. A version with another value shares the keys and all chunks of values but one.
+ *
+ * @hidden
+ */
 public final class ChunkedMap<S> {
     private static final int CHUNK_SIZE = 64;
 

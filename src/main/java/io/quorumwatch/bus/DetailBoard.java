@@ -9,7 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The latest member details that are too large to send with every reading. Profiles write them; the API and metrics read them. Thread-safe. */
+/**
+ * The latest member details that are too large to send with every reading. Profiles write them; the API and metrics read them. Thread-safe.
+ *
+ * @hidden
+ */
 public final class DetailBoard {
 
     /** A component in a member's health report, with the positions that it has reached. */

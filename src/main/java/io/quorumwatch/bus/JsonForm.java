@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  *     causes (cause, likelihood, subjects, for, against, unknown, next, explains, recovered, headline, disruptive, alternative, restarts, proven)</td></tr>
  * <tr><td>{@link AgentDoubt}</td><td>kind ("doubt"), at, until, pages_after, reason, lost_ms</td></tr>
  * </table>
+ *
+ * @hidden
  */
 public final class JsonForm {
 

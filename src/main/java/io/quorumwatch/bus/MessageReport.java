@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param declared whether the transaction's access list declares the message; null until that is known
  * @param since when the status last changed
  * @param source the log that the message claims to execute; null if the message is malformed
+ * @hidden
  */
 public record MessageReport(
         String member,

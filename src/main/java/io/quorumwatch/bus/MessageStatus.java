@@ -1,6 +1,10 @@
 package io.quorumwatch.bus;
 
-/** The result of checking an executing message against the log that it references. */
+/**
+ * The result of checking an executing message against the log that it references.
+ *
+ * @hidden
+ */
 public enum MessageStatus implements Word {
     /** A header or log has yet to be fetched, or a failed check has yet to be confirmed. */
     PENDING,

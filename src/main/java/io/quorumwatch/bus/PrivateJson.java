@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Encodes and decodes the agent's own JSON as Vert.x does by default, whatever a host has set on Vert.x's global mapper. Internal.
  *
  * <p>A {@code JacksonCodec} would not do, because it shares its factory, and so its escapes and number formats, with that mapper.
+ *
+ * @hidden
  */
 public final class PrivateJson {
 

@@ -5,7 +5,11 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Small pieces of English for messages. */
+/**
+ * Small pieces of English for messages.
+ *
+ * @hidden
+ */
 public final class Prose {
 
     private static final int MAX_NAMED = 5;

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param finalized how many were finalized since the agent began to watch; begins anew with a judge that is made anew
  * @param lastAt when the last one was; null before the first
  * @param participants who took part in it; null where nobody tells
+ * @hidden
  */
 public record RoundFigures(
         long finalized, @Nullable Instant lastAt, @Nullable Integer participants) {

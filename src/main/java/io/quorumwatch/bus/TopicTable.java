@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * use by several threads.
  *
  * @param <T> what is said on a topic; its topic never changes
+ * @hidden
  */
 public final class TopicTable<T extends OnTopic> {
 

@@ -2,7 +2,11 @@ package io.quorumwatch.catalogue;
 
 import io.quorumwatch.bus.Word;
 
-/** What a firing condition means for a cluster's health status, at any severity. */
+/**
+ * What a firing condition means for a cluster's health status, at any severity.
+ *
+ * @hidden
+ */
 public enum Availability implements Word {
     /** The cluster still serves. */
     AFFECTED,

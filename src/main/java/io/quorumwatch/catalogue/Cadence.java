@@ -13,6 +13,7 @@ import java.util.List;
  *
  * @param usual the profile's default, or the interval itself if that is shorter
  * @param electionTime the pending period of {@code leader-absent}, before it is extended to the next scrape
+ * @hidden
  */
 public record Cadence(Duration interval, Duration usual, Duration electionTime) {
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param needs the names of the signals that it requires
  * @param rule null if the condition is evaluated in Java
  * @param secondOpinion whether failed scrapes alone can cause it, so that a fleet ignores it from an agent that is cut off
+ * @hidden
  */
 public record CatalogueEntry(
         ConditionSpec spec,

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
  * A chart that a profile declares for the web UI.
  *
  * @param signal the signal of a {@code SIGNAL} or {@code RATE} chart; otherwise empty
+ * @hidden
  */
 public record Chart(String key, String title, Unit unit, Value value, String signal) {
 

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param foldDeadline {@code F}
  * @param electionTimeout {@code E}, with its jitter; 2.5 s for mosaik (facts/mosaik.md 5.1)
  * @param pollEvery how often members are looked at
+ * @hidden
  */
 public record ClusterTerms(
         int committeeSize,

@@ -13,7 +13,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the texts of conditions for one cluster, with its configured thresholds and its system's terms. */
+/**
+ * Renders the texts of conditions for one cluster, with its configured thresholds and its system's terms.
+ *
+ * @hidden
+ */
 public final class ConditionText {
 
     /** The prefix of a terminology placeholder, as in <code>{term:link}</code>. */

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param auxiliaryRoles the roles whose members are deployed several at a time
  * @param dropoutWait how long a voter that responded but did not serve blocks the restart of its peers; zero for the usual wait
  * @param startPause null if members may start under writes
+ * @hidden
  */
 public record Declarations(
         List<String> diagnoses,

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 /**
  * What is true when a condition is, in full sentences for people who read them in an alert or in the runbook. Limits stand in the text by
  * their keys, so that no sentence can name another number than the one that is judged by.
+ *
+ * @hidden
  */
 public final class Explanation {
 

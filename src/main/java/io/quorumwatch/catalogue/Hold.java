@@ -8,6 +8,7 @@ import java.time.Duration;
  *
  * @param fixed a time that is the same for every cluster
  * @param rounds so many round periods more, and one round deadline after them; 0 for neither
+ * @hidden
  */
 public record Hold(Duration fixed, int rounds) {
 

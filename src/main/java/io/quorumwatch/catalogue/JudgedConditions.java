@@ -7,7 +7,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** What is judged of clusters that are watched together. */
+/**
+ * What is judged of clusters that are watched together.
+ *
+ * @hidden
+ */
 public final class JudgedConditions {
 
     private JudgedConditions() {}

@@ -8,7 +8,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The plain numbers in the conditions; each can be overridden under {@code thresholds} by its key. */
+/**
+ * The plain numbers in the conditions; each can be overridden under {@code thresholds} by its key.
+ *
+ * @hidden
+ */
 public enum Limit {
     /** Entries behind the leader beyond which a member lags (seed 000: more than 5). */
     RAFT_LAG_ENTRIES("raft-lag-entries", 5),

@@ -1,6 +1,10 @@
 package io.quorumwatch.catalogue;
 
-/** Internal: how the agent knows the links of a system. */
+/**
+ * Internal: how the agent knows the links of a system.
+ *
+ * @hidden
+ */
 public enum LinkSource {
     /** The members report their connections to their peers. */
     REPORTED,

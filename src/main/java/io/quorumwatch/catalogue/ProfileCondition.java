@@ -5,7 +5,11 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
 import org.jspecify.annotations.Nullable;
 
-/** A condition that a profile defines under {@code rules}. */
+/**
+ * A condition that a profile defines under {@code rules}.
+ *
+ * @hidden
+ */
 public record ProfileCondition(
         String key,
         Concern concern,

@@ -26,7 +26,11 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.nodes.Tag;
 
-/** A value in a profile file, with its file, line and key path. An accessor throws {@link Invalid} if the value has the wrong type. */
+/**
+ * A value in a profile file, with its file, line and key path. An accessor throws {@link Invalid} if the value has the wrong type.
+ *
+ * @hidden
+ */
 public final class ProfileNode {
 
     private static final Map<String, Boolean> FLAGS =

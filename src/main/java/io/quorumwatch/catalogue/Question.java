@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param given the key of an earlier question, without whose positive answer this one cannot be yes
  * @param figures templates, each of which is shown while all its values are known
  * @param withoutFigures what is needed while no figure is known; null if a yes needs none
+ * @hidden
  */
 public record Question(
         String key,

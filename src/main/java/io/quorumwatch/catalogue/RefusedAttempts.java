@@ -6,6 +6,8 @@ import java.time.Instant;
 /**
  * Counts refused attempts by the lines about them. One attempt is written by both sides and for several peers within moments; a line that
  * is longer apart is of another one.
+ *
+ * @hidden
  */
 public final class RefusedAttempts {
 

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param needsDcs signals of which any above 0 means that another member can take over only through the cluster's DCS
  * @param readsWithoutLeader null if members answer none
  * @param shard the signal whose value members must share to stand in for each other; empty if their roles decide
+ * @hidden
  */
 public record RestartPolicy(
         Set<String> ignored,

@@ -5,7 +5,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The number that a {@link ThresholdRule} compares, computed for one member. */
+/**
+ * The number that a {@link ThresholdRule} compares, computed for one member.
+ *
+ * @hidden
+ */
 public sealed interface RuleValue {
 
     /** The values that this one is computed from. */

@@ -8,6 +8,7 @@ import java.util.Set;
  *
  * @param leader whether service stops without a leader
  * @param roles the roles that {@link Kind#EVERY_MEMBER} and {@link Kind#ANY_MEMBER} count; empty for the other kinds
+ * @hidden
  */
 public record ServiceNeeds(Kind kind, boolean leader, Set<String> roles) {
 

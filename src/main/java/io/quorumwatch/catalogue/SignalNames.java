@@ -3,6 +3,8 @@ package io.quorumwatch.catalogue;
 /**
  * The names of single systems' signals that several classes outside {@code profile} read. A name that one class reads is a constant of that
  * class. Internal.
+ *
+ * @hidden
  */
 public final class SignalNames {
 

@@ -5,7 +5,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-/** Which conditions cannot be judged without a signal. */
+/**
+ * Which conditions cannot be judged without a signal.
+ *
+ * @hidden
+ */
 public final class SignalNeeds {
 
     private static final Map<Signal, List<Condition>> NEEDS = new EnumMap<>(Signal.class);

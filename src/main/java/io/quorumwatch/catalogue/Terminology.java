@@ -5,7 +5,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The nouns that a system's operators use, by generic term. */
+/**
+ * The nouns that a system's operators use, by generic term.
+ *
+ * @hidden
+ */
 public record Terminology(Map<String, String> nouns) {
 
     /** The nouns of a profile that defines none. */

@@ -9,7 +9,11 @@ import java.util.Map;
 import java.util.Objects;
 import org.yaml.snakeyaml.Yaml;
 
-/** Reads the texts and tables that ship as YAML resources. Blocks. */
+/**
+ * Reads the texts and tables that ship as YAML resources. Blocks.
+ *
+ * @hidden
+ */
 public final class Texts {
 
     private Texts() {}

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param roles the roles of the members that it applies to; empty for all roles
  * @param leaderOnly whether it is evaluated on the leader and reported for the whole cluster
  * @param keepFiring whether it stays active while its member is unreachable or an input is missing
+ * @hidden
  */
 public record ThresholdRule(
         Comparison comparison, List<Comparison> guards, Set<String> roles, boolean leaderOnly, boolean keepFiring) {

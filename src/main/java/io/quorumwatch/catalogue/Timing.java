@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param pageAfter the hold before it becomes {@code loudest}; null when it does not
  * @param loudest how loud it becomes after {@code pageAfter}
  * @param clearAfter how long it must be calm before it clears
+ * @hidden
  */
 public record Timing(
         @Nullable Duration warningAfter, @Nullable Duration pageAfter, Severity loudest, Duration clearAfter) {

@@ -4,7 +4,11 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Word;
 import java.util.stream.Stream;
 
-/** How the members of a system connect and elect. */
+/**
+ * How the members of a system connect and elect.
+ *
+ * @hidden
+ */
 public enum Topology implements Word {
     /** Every member connects to every other, and reports those connections. */
     MESH,

@@ -3,7 +3,11 @@ package io.quorumwatch.catalogue;
 import io.quorumwatch.bus.Word;
 import org.jspecify.annotations.Nullable;
 
-/** Which restarts can make a condition worse. Restart advice refuses only those while the condition is active. */
+/**
+ * Which restarts can make a condition worse. Restart advice refuses only those while the condition is active.
+ *
+ * @hidden
+ */
 public enum WorsenedByRestart implements Word {
     /** The restart of any member. This is the default of a profile's own conditions. */
     ANY,

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param installation {@code notify.labels}, which tell this installation from others and are part of the deduplication key
  * @param namespace the default of the label {@code namespace}. The Helm chart sets it unasked, so it is not part of that key
  * @param severities the label value of each severity that does not use its own name
+ * @hidden
  */
 public record AlertLabels(
         Map<String, String> installation, @Nullable String namespace, Map<String, String> severities) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The hosts of a member list that the agent may contact. Names are not resolved, because the answer could change before the connection.
  *
  * @param patterns IP addresses, CIDR ranges, host names and {@code *.DOMAIN}
+ * @hidden
  */
 public record AllowedHosts(List<String> patterns) {
 

@@ -23,6 +23,8 @@ import org.yaml.snakeyaml.resolver.Resolver;
 /**
  * Parses until there is too much of it. SnakeYAML limits the characters and the depth of a text and not the number of its nodes, and
  * three characters can make one that costs two hundred bytes: a file of the allowed size would fill the memory of a running agent.
+ *
+ * @hidden
  */
 public final class BoundedParser extends ParserImpl {
 

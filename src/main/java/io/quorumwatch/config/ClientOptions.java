@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param proxy null for a direct connection
  * @param schemeAssumed whether the address was written without a scheme, so that its port may expect TLS
  * @param passwordOnDemand whether the password is meant for another port, so that plain HTTP gets it only after a 401
+ * @hidden
  */
 public record ClientOptions(
         @Nullable Secret basicPassword,

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param discover where more members come from
  * @param options probe, connection and readiness settings
  * @param userProfile the definition of its profile if that comes from {@code profile-files}; null for a built-in profile
+ * @hidden
  */
 public record ClusterConfig(
         String name,

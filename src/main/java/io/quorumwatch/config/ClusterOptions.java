@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param agents the fleet agents that may monitor the cluster; empty if any may
  * @param writeCheck null unless the agent may write to the cluster
  * @param backup null unless the cluster's backups are monitored
+ * @hidden
  */
 public record ClusterOptions(
         @Nullable Duration probeEvery,

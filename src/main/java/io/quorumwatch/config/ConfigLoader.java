@@ -6,6 +6,8 @@ import java.util.function.Consumer;
 /**
  * Loads configuration files. Either the whole file is right and everything that was left out has its default, or nothing is loaded
  * and every problem is named.
+ *
+ * @hidden
  */
 public final class ConfigLoader {
 

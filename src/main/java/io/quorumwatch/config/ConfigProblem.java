@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param found what stands there
  * @param allowed what may stand there
  * @param nearest what was probably meant; null when nothing is near
+ * @hidden
  */
 public record ConfigProblem(
         String file,

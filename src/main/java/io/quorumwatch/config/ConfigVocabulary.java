@@ -6,7 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What a configuration may say beyond its fixed keys; implemented by those who know the profiles and the conditions. */
+/**
+ * What a configuration may say beyond its fixed keys; implemented by those who know the profiles and the conditions.
+ *
+ * @hidden
+ */
 public interface ConfigVocabulary {
 
     /** The names of the profiles. */

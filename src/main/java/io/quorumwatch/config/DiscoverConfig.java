@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param ignoreRoleLabel whether every discovered member has the default role
  * @param memberList the hosts of the cluster's own member list that are watched; null if the list adds no members
  * @param kubernetes null unless pods are discovered
+ * @hidden
  */
 public record DiscoverConfig(
         List<String> fileSd,

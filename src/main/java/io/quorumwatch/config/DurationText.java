@@ -8,7 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** How durations are written: numbers with units, largest unit first, as in {@code 500ms}, {@code 3s} or {@code 1m30s}. */
+/**
+ * How durations are written: numbers with units, largest unit first, as in {@code 500ms}, {@code 3s} or {@code 1m30s}.
+ *
+ * @hidden
+ */
 public final class DurationText {
 
     /** What is allowed, for messages. */

@@ -7,7 +7,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** A member's address on the event bus of the application that embeds the agent, such as {@code eventbus:orders.raft.n1}. Internal. */
+/**
+ * A member's address on the event bus of the application that embeds the agent, such as {@code eventbus:orders.raft.n1}. Internal.
+ *
+ * @hidden
+ */
 public final class EventBusAddress {
 
     private static final String SCHEME = "eventbus";

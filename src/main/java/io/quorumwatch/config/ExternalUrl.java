@@ -4,7 +4,11 @@ import io.quorumwatch.config.AgentConfig.HttpSettings;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Determines the URL at which operators reach the agent. */
+/**
+ * Determines the URL at which operators reach the agent.
+ *
+ * @hidden
+ */
 public final class ExternalUrl {
 
     private final boolean enabled;

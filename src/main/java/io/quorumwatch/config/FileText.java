@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.io.StringWriter;
 import org.yaml.snakeyaml.reader.UnicodeReader;
 
-/** Decodes the files that users write: UTF-8, or UTF-16 with a byte order mark, as PowerShell writes it. */
+/**
+ * Decodes the files that users write: UTF-8, or UTF-16 with a byte order mark, as PowerShell writes it.
+ *
+ * @hidden
+ */
 public final class FileText {
 
     private FileText() {}

@@ -12,6 +12,7 @@ import java.util.Map;
  * @param warnOnly whether a request that would be refused is allowed with a warning
  * @param reserveFor how long a deleted pod may take to serve again
  * @param clusters the pods of each guarded cluster, by its name
+ * @hidden
  */
 public record GuardConfig(
         ListenAddress listen,

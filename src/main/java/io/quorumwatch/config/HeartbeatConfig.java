@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param urlFile the file that the URL came from, which is read again for each call
  * @param access credentials, TLS, headers and proxy
  * @param method {@code POST} or {@code GET}
+ * @hidden
  */
 public record HeartbeatConfig(String url, @Nullable Path urlFile, Access access, Duration interval, String method) {
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param path null for the profile's
  * @param kubeconfig null for the service account of the agent's pod
  * @param context null for the kubeconfig's current context
+ * @hidden
  */
 public record KubernetesConfig(
         String namespace,

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param outage whether the clusters as a whole may fail meanwhile, and not only those members
  * @param reason what is done, for people
  * @param restart whether it is a reserved restart, which covers less: no sign of an outage, and no other member that falls behind
+ * @hidden
  */
 public record Maintenance(
         Set<String> clusters,

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param access how to get at the page
  * @param logs where its log is
  * @param pod null unless it was discovered in Kubernetes
+ * @hidden
  */
 public record MemberConfig(
         String name,

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads names that must be unique among their neighbours. Names become bus addresses, label values and parts of URL paths and of
  * component names, therefore no slash, no space and no surprise.
+ *
+ * @hidden
  */
 public final class Names {
 

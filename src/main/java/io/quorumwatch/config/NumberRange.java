@@ -7,6 +7,7 @@ import java.math.BigDecimal;
  *
  * @param least the smallest, not negative
  * @param most the largest; infinite where none is
+ * @hidden
  */
 public record NumberRange(double least, double most) {
 

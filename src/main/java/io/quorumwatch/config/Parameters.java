@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The watched system's own parameters by their own names in kebab-case, already of the type that the profile declares for them
  * ({@link Duration}, {@link Long}, a list of these, or {@link String}).
+ *
+ * @hidden
  */
 public record Parameters(Map<String, Object> values) {
 

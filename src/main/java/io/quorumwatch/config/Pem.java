@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads certificates and keys as Vert.x does when it serves or connects, so that what it would stumble over is a mistake in the
  * configuration, and what it takes is taken.
+ *
+ * @hidden
  */
 public final class Pem {
 

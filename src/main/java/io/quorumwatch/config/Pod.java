@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminating whether its deletion has begun
  * @param shutdown null unless the StatefulSets of all members are scaled to 0 or deleted
  * @param lostNode the node on which it runs or last ran, if that is not ready or was deleted; otherwise null
+ * @hidden
  */
 public record Pod(
         String namespace,

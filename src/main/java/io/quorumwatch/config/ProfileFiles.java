@@ -8,7 +8,11 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.Node;
 
-/** Reads profile files with the same encodings, size limits and error format as the configuration file. */
+/**
+ * Reads profile files with the same encodings, size limits and error format as the configuration file.
+ *
+ * @hidden
+ */
 public final class ProfileFiles {
 
     private ProfileFiles() {}

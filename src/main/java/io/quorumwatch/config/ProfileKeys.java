@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The keys that a profile allows under a cluster's {@code thresholds}.
  *
  * @param comparisons {@code above} or {@code below}, for each condition that is a threshold rule
+ * @hidden
  */
 public record ProfileKeys(Set<String> conditions, Map<String, NumberRange> limits, Map<String, String> comparisons) {
 

@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param repeatEvery how often an open page is repeated; null for never
  * @param template the body of a webhook that people read
  * @param email present exactly for {@link Kind#EMAIL}
+ * @hidden
  */
 public record ReceiverConfig(
         Kind kind,

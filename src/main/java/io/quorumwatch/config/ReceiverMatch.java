@@ -13,6 +13,7 @@ import java.util.TreeSet;
  * @param clusters cluster names
  * @param labels the accepted values of the labels of the cluster or the agent, by label name
  * @param audiences {@code on-call}, {@code tee-operator} or {@code security}
+ * @hidden
  */
 public record ReceiverMatch(Set<String> clusters, Map<String, Set<String>> labels, Set<String> audiences) {
 

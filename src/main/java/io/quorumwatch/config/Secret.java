@@ -2,7 +2,11 @@ package io.quorumwatch.config;
 
 import java.nio.file.Path;
 
-/** A password, token or key. Its string form never contains the value. */
+/**
+ * A password, token or key. Its string form never contains the value.
+ *
+ * @hidden
+ */
 public sealed interface Secret {
 
     /** A value from the configuration file or the environment. */

@@ -3,7 +3,11 @@ package io.quorumwatch.config;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
-/** What stands in a file with a secret. */
+/**
+ * What stands in a file with a secret.
+ *
+ * @hidden
+ */
 public final class SecretText {
 
     private static final String SPACE = "[\\p{javaWhitespace}\\p{Z}\\u200B\\uFEFF]";

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param page hold before it pages
  * @param clearAfter calm before it clears
  * @param limit a plain number, for limits such as {@code raft-lag-entries}
+ * @hidden
  */
 public record ThresholdOverride(
         boolean enabled,

@@ -8,7 +8,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Parses timestamps with a UTC offset: RFC 3339, and the forms that YAML, {@code date} and Git print. */
+/**
+ * Parses timestamps with a UTC offset: RFC 3339, and the forms that YAML, {@code date} and Git print.
+ *
+ * @hidden
+ */
 public final class TimeText {
 
     /** What is allowed, for messages. */

@@ -12,7 +12,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The host and port of a URL. Unlike {@link URI}, accepts host names with underscores, which containers often have. */
+/**
+ * The host and port of a URL. Unlike {@link URI}, accepts host names with underscores, which containers often have.
+ *
+ * @hidden
+ */
 public final class UrlHost {
 
     private static final Pattern AUTHORITY =

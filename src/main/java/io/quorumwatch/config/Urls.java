@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Removes secrets from URLs before they are shown or stored. Providers put keys in the path as well as in the query, and a key cannot be
  * recognised by its shape, so only well-known path segments and parameters are kept.
+ *
+ * @hidden
  */
 public final class Urls {
 

@@ -3,7 +3,11 @@ package io.quorumwatch.config;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A profile loaded from {@code profile-files}. Two user profiles are equal if their files are equal. */
+/**
+ * A profile loaded from {@code profile-files}. Two user profiles are equal if their files are equal.
+ *
+ * @hidden
+ */
 public interface UserProfile {
 
     /** The profile's file, preceded by the files of the user profiles that it extends. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tls certificate and key; null serves plain HTTP
  * @param users bcrypt hashes by user name; empty lets everybody in
+ * @hidden
  */
 public record WebConfig(@Nullable ServerTls tls, Map<String, String> users) {
 

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Loads web configuration files. The toolkit knows more keys than the agent honours; the others are refused and not ignored, since
  * somebody who wrote them relies on them. Relative paths start from the file's directory, as in the toolkit.
+ *
+ * @hidden
  */
 public final class WebConfigLoader {
 

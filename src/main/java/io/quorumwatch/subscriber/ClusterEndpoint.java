@@ -20,7 +20,11 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Internal: answers {@link Addresses#CLUSTER_REQUEST} from the agent's snapshots. */
+/**
+ * Internal: answers {@link Addresses#CLUSTER_REQUEST} from the agent's snapshots.
+ *
+ * @hidden
+ */
 public final class ClusterEndpoint extends VerticleBase {
 
     private final Supplier<HealthReport> health;

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -51,6 +52,26 @@ class ApiTest {
         }
 
         assertThat(names).hasSameElementsAs(Files.readAllLines(NAMES));
+    }
+
+    /** Javadoc gets whole packages, because that of JDK 17 fails on a package that it gets only in part. */
+    @Test
+    void javadocIsPublishedForExactlyTheListedTypes() throws IOException {
+        List<String> published = new ArrayList<>();
+        for (String directory : find("<include>(io/quorumwatch[a-z/]*)/\\*\\.java</include>", Path.of("pom.xml"))) {
+            try (var files = Files.newDirectoryStream(Path.of("src/main/java", directory), "*.java")) {
+                for (Path file : files) {
+                    String source = Files.readString(file);
+                    int declaration = source.indexOf("\npublic ");
+                    if (declaration >= 0 && source.lastIndexOf("* @hidden", declaration) < 0) {
+                        published.add(directory.replace('/', '.') + "."
+                                + file.getFileName().toString().replace(".java", ""));
+                    }
+                }
+            }
+        }
+
+        assertThat(published).as("mark an internal type with @hidden").hasSameElementsAs(types());
     }
 
     @ParameterizedTest

@@ -11,7 +11,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** How a committee began, as far as it was seen: when nobody was there, whether it split, and whether it came together. Pure. */
+/**
+ * How a committee began, as far as it was seen: when nobody was there, whether it split, and whether it came together. Pure.
+ *
+ * @hidden
+ */
 public final class Beginning {
 
     /** With one leader for so long, with everybody's word on it, a committee has settled. */

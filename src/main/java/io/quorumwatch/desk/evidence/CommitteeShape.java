@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param known whether the condition can be evaluated at present
  * @param missingLinks the links that are down between two responding members
+ * @hidden
  */
 public record CommitteeShape(boolean known, List<Link> missingLinks, Partitions partitions) {
 

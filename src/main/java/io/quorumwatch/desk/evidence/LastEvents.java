@@ -12,7 +12,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** When each kind of event was last written by a member, or about it by others. Pure. */
+/**
+ * When each kind of event was last written by a member, or about it by others. Pure.
+ *
+ * @hidden
+ */
 public final class LastEvents {
 
     private final Map<EventKind, Instant> times = new EnumMap<>(EventKind.class);

@@ -8,7 +8,11 @@ import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** What the last look at a member has brought, a page or none. */
+/**
+ * What the last look at a member has brought, a page or none.
+ *
+ * @hidden
+ */
 public final class LastLook {
 
     private static final Set<Integer> WRONG_ENDPOINT = Set.of(400, 404, 405);

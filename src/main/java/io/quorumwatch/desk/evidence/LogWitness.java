@@ -8,7 +8,11 @@ import java.time.Instant;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What one member's log can testify to: whether it is read, how far it reaches, and whether it tells of elections and bonds. */
+/**
+ * What one member's log can testify to: whether it is read, how far it reaches, and whether it tells of elections and bonds.
+ *
+ * @hidden
+ */
 public final class LogWitness {
 
     /** A start brings bonds and an election within seconds, and so does a change of bonds; their lines may be read late. */

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Whether a link that is missing is the only one that was, by what the judge of the bonds says and by the pages, which are newer. When a
  * network heals, or a member comes back, bonds are made one after the other, and the last of them looks like one link that is cut; when
  * a member is cut off, they are given up one after the other, and the first of them looks so, too. Pure.
+ *
+ * @hidden
  */
 public final class MissingEdges {
 

@@ -7,7 +7,11 @@ import java.util.Deque;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** When something happened in the last half hour, the newest {@value #MOST} times at most. */
+/**
+ * When something happened in the last half hour, the newest {@value #MOST} times at most.
+ *
+ * @hidden
+ */
 public final class RecentTimes {
 
     private static final Duration WINDOW = Duration.ofMinutes(30);

@@ -20,7 +20,11 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** The last word on each condition and subject of one cluster, and what fired and has not been seen to be over. */
+/**
+ * The last word on each condition and subject of one cluster, and what fired and has not been seen to be over.
+ *
+ * @hidden
+ */
 public final class StandingVerdicts {
 
     /** The cluster's shared table, or a private one while verdicts that were restored from the journal are still in it. */

@@ -23,7 +23,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the agent in its fleet: joins in the background, replaces a join that fails or hangs, and rejoins if Hazelcast stops. */
+/**
+ * Keeps the agent in its fleet: joins in the background, replaces a join that fails or hangs, and rejoins if Hazelcast stops.
+ *
+ * @hidden
+ */
 public final class HazelcastTransport extends FleetTransport {
 
     private static final Logger logger = LoggerFactory.getLogger(HazelcastTransport.class);
