@@ -17,6 +17,7 @@ apiVersion: v1
 kind: Secret
 metadata:
   {{- include "quorumwatch.guardMetadata" . | nindent 2 }}
+  # The chart of 0.13.0 reads this at a rollback.
   annotations: {quorumwatch.io/coverage: "true"}
 data:
   {{- toYaml $data | nindent 2 }}
@@ -57,13 +58,9 @@ spec:
 {{- end }}
 ---
 {{- $path := printf "/admit/%s" (b64dec $data.token) }}
-{{- /* Agents up to 0.3.0 serve only that path. They still run during the upgrade from their chart, whose Secret lacks the annotation. */}}
-{{- $upgrading := and $secret (not (dig "metadata" "annotations" "quorumwatch.io/coverage" "" $secret)) }}
-{{- if not (or $upgrading (regexMatch `^v?0\.[0-3]\.` (toString .Values.image.tag))) }}
 {{- range $guarded }}{{ $path = printf "%s/%s" $path (include "quorumwatch.coverage" .) }}{{ end }}
 {{- /* The API server uses a new path at once, whereas the agents get a new configuration up to two minutes later. */}}
 {{- if eq $guard.mode "enforce" }}{{ $path = printf "%s/enforce" $path }}{{ end }}
-{{- end }}
 {{- $client := dict "service" (dict "name" $name "namespace" .Release.Namespace "path" $path) }}
 {{- with get $data "ca.crt" }}{{ $_ := set $client "caBundle" . }}{{ end }}
 {{- if $guard.tlsSecret }}{{ $_ := set $client "caBundle" (include "quorumwatch.guardCa" .) }}{{ end }}

@@ -25,10 +25,7 @@ final class AnswerText {
         JsonNode cluster = TerminalText.escape(details);
         JsonNode answers = cluster.path("answers");
         if (answers.isEmpty()) {
-            String reason = answers.isArray()
-                    ? "its profile declares no questions"
-                    : "the agent that watches it is of an older release";
-            return List.of("  No answers: " + cluster.path("error").asText(reason) + ".");
+            return List.of("  No answers: " + cluster.path("error").asText("its profile declares no questions") + ".");
         }
         int width = JsonStreams.values(answers)
                 .mapToInt(answer -> answer.path("question").asText().length())

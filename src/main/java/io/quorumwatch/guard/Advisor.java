@@ -4,13 +4,12 @@ import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.restart.RestartFacts;
 import io.quorumwatch.web.RestartAdvisor;
 import io.vertx.core.Future;
-import java.util.Optional;
 
 /** What the guard needs from the rest of the agent. */
 public interface Advisor {
 
     /** See {@link RestartAdvisor#facts}. */
-    Future<Optional<RestartFacts>> facts(String cluster, String member);
+    Future<RestartFacts> facts(String cluster, String member);
 
     /** Whether the member served at its latest scheduled scrape. */
     boolean serves(String cluster, String member);
@@ -20,7 +19,7 @@ public interface Advisor {
     static Advisor of(RestartAdvisor agent) {
         return new Advisor() {
             @Override
-            public Future<Optional<RestartFacts>> facts(String cluster, String member) {
+            public Future<RestartFacts> facts(String cluster, String member) {
                 return agent.facts(cluster, member);
             }
 

@@ -147,9 +147,7 @@ final class PodGuard {
             Instant now = clock.wall();
             if (result.succeeded()) {
                 lastFailure = Instant.MIN;
-                return result.result()
-                        .map(Future::succeededFuture)
-                        .orElseGet(() -> Future.failedFuture("an agent of an older release watches " + cluster));
+                return Future.succeededFuture(result.result());
             }
             firstFailure = now.isAfter(lastFailure.plus(SAME_FAILURE)) ? now : firstFailure;
             lastFailure = now;

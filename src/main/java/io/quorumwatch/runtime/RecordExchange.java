@@ -60,7 +60,7 @@ final class RecordExchange extends VerticleBase {
                 fetch(agent, cursors.getOrDefault(agent, Cursor.START))
                         .onComplete(done -> pending.remove(agent))
                         .onSuccess(next -> cursors.put(agent, next))
-                        // An agent of an older release has no handler.
+                        // The agent may have left, or not started yet.
                         .onFailure(failure -> logger.atDebug()
                                 .addKeyValue("agent", agent)
                                 .setCause(failure)

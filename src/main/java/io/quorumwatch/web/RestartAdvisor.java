@@ -12,7 +12,6 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** Restart advice and reservations for callers inside the agent, from whichever agent watches the cluster. */
@@ -33,16 +32,16 @@ public final class RestartAdvisor {
         owner = ClusterRoutes.owner(vertx, sources, clock);
     }
 
-    /** Scrapes the cluster. Fails if no advice is available, and is empty if an agent of an older release watches the cluster. */
-    public Future<Optional<RestartFacts>> facts(String cluster, String member) {
+    /** Scrapes the cluster. Fails if no advice is available. */
+    public Future<RestartFacts> facts(String cluster, String member) {
         MultiMap query =
                 MultiMap.caseInsensitiveMultiMap().add("member", member).add(RestartRoute.FACTS, "true");
         return owner.apply(new ClusterRequest(cluster, ClusterRequest.Part.RESTART_ADVICE, query))
                 .compose(response -> {
                     JsonObject json = PrivateJson.object(response.body());
                     return json.containsKey("safe")
-                            ? Future.succeededFuture(Optional.ofNullable(
-                                    JSON.convertValue(json.getMap().get(RestartRoute.FACTS), RestartFacts.class)))
+                            ? Future.succeededFuture(
+                                    JSON.convertValue(json.getMap().get(RestartRoute.FACTS), RestartFacts.class))
                             : Future.failedFuture(json.getString("error"));
                 });
     }

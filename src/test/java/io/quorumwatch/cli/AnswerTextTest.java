@@ -60,12 +60,6 @@ class AnswerTextTest {
     }
 
     @Test
-    void anOlderAgentHasNoAnswers() {
-        agent.says("/api/v1/clusters/lab", 200, "{\"name\": \"lab\"}");
-        assertThat(run("status lab").out()).contains("older release");
-    }
-
-    @Test
     void theDemoPrintsTheAnswersOnceItHasStartedAndThenEachChange() {
         DemoAnswers answers = new DemoAnswers(AgentAddress.of(URI.create(agent.url())), "lab");
         assertThat(answers.get()).isEmpty();

@@ -39,7 +39,7 @@ class OutageGuardTest {
     }
 
     private RestartFacts advice(int member) throws Exception {
-        return Waiting.await(cluster.facts("kv", "etcd-" + member)).orElseThrow();
+        return Waiting.await(cluster.facts("kv", "etcd-" + member));
     }
 
     @Test

@@ -28,7 +28,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -78,12 +77,12 @@ final class SimulatedCluster implements Advisor {
     }
 
     @Override
-    public Future<Optional<RestartFacts>> facts(String cluster, String member) {
+    public Future<RestartFacts> facts(String cluster, String member) {
         reviews.incrementAndGet();
         Instant now = clock.wall();
         RestartAdvice advice =
                 RestartAdvice.of(snapshot, member, now, Instant.MIN, DcsHealth.UNKNOWN, notifiedIncident());
-        return Future.succeededFuture(Optional.of(RestartFacts.of(snapshot, advice, now)));
+        return Future.succeededFuture(RestartFacts.of(snapshot, advice, now));
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.quorumwatch.cli.replay;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.scrape.Look;
 import java.io.Closeable;
@@ -58,14 +57,6 @@ final class PagesWriter implements Closeable {
         CauseJson.write(json, cause, look.member().metrics());
         if (look.explanation() != null) {
             json.put("explanation", look.explanation());
-        }
-        // Releases up to 0.3.0 read these instead of the cause.
-        if (cause.reason() == ScrapeFailure.BAD_STATUS && cause.status() != 0) {
-            json.put("error_status", cause.status());
-        } else if (cause.reason() == ScrapeFailure.TLS && cause.detail() != null) {
-            json.put("tls_error", cause.detail());
-        } else if (cause.kind() == RequestFailure.Kind.CONNECT_TIMEOUT) {
-            json.put("timeout_error", cause.detail());
         }
     }
 

@@ -70,8 +70,8 @@ export const clusterPath = (name) => `api/v1/clusters/${encodeURIComponent(name)
 /** @param {string} id @returns {Promise<import('./types.js').Incident | null>} */
 export const fetchIncident = (id) => request(`api/v1/incidents/${encodeURIComponent(id)}`).catch(nullOn(404));
 
-/** An older agent behind the same address does not have this route. @returns {Promise<import('./types.js').Login>} */
-export const fetchLogin = async () => (await cached('api/v1/login', 10_000).catch(nullOn(404))) ?? { user: null, may_acknowledge: false };
+/** @returns {Promise<import('./types.js').Login>} */
+export const fetchLogin = () => cached('api/v1/login', 10_000);
 
 /** @returns {Promise<import('./types.js').StatusHistory>} */
 export const fetchHistory = () => cached('api/v1/history', 10_000);

@@ -88,8 +88,8 @@ function restartCell(cluster, member) {
     <div class="advice" role="status">${shown ? advice?.content : nothing}</div>`;
 }
 
-/** The message ends with the warnings, which an older agent does not send. @param {{safe: boolean, message: string, warnings?: string[]}} advice */
-const adviceText = ({ safe, message, warnings = [] }) => [
+/** The message ends with the warnings. @param {{safe: boolean, message: string, warnings: string[]}} advice */
+const adviceText = ({ safe, message, warnings }) => [
   `${safe ? 'Yes' : 'No'}. ${message.replace(warnings.join(' '), '')}`,
   warnings.map((warning) => notice('warning', warning)),
 ];

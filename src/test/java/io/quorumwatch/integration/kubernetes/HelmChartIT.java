@@ -231,7 +231,7 @@ class HelmChartIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"app=etcd", "'a==1, b in (x, y),!c'", "{z.io/Name: A_b, day: 20260101, a: true}"})
-    void theWebhooksPathNamesWhatItCoversUnlessTheImageIsTooOld(String selector) throws Exception {
+    void theWebhooksPathNamesWhatItCovers(String selector) throws Exception {
         String values = "--values=" + tools.files().write("coverage.yaml", """
                 config: {clusters: [{name: kv, profile: etcd, discover: {kubernetes: {namespace: a, selector: %s, port: 1}}}]}
                 guard: {enabled: true, token: %s}
@@ -243,11 +243,6 @@ class HelmChartIT {
                 .containsOnly(path + "/"
                         + Coverage.key(load(manifests).guard().clusters().get("kv")) + "/enforce");
         assertThat(tools.template("single", values, "--set=guard.mode=warn")).doesNotContain("/enforce");
-        assertThat(KubeTools.find(
-                                tools.template("single", values, "--set=image.tag=0.3.0"),
-                                "ValidatingWebhookConfiguration")
-                        .findValuesAsText("path"))
-                .containsOnly(path);
     }
 
     @Test
