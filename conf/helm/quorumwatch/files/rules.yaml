@@ -253,7 +253,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the agent''s own client check keeps failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A check is denied, locked, misconfigured, or fails while the member serves other clients. It no longer detects outages. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchClientMode
         expr: quorumwatch:condition_firing:alerting{condition="client-mode"}
         labels:

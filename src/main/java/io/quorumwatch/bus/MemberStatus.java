@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param peerCertificates the results for all listed peer URLs, including those of members that do not respond to scrapes
  * @param snapshotsTo the ids of the members to which this member is sending a snapshot, or has just sent one
  * @param checks the latest client check of each kind; a failed scrape has them too
- * @param attributes the texts that a recovery needs, by name, such as the member's {@code id} and {@code address} among its peers
+ * @param attributes the texts that a recovery or a rule needs, by name, such as the member's {@code id} and {@code address} among its peers
  */
 public record MemberStatus(
         @Nullable Connection connection,

@@ -53,6 +53,7 @@ final class RestartCheck {
                 ? checkApproval(advice.reason())
                         .or(this::checkCutOffReader)
                         .or(this::checkLoopback)
+                        .or(new FailingGateways(restart, composer)::check)
                         .or(this::checkScans)
                         .orElse(advice)
                 : advice;

@@ -56,7 +56,7 @@ member-not-serving: >-
   served for 30 seconds.
 member-unstable: A {term:member} stays unready, or fails again before it has served for a minute.
 connections-failing: A member responds on the agent's existing connection, but not on a new one.
-client-check-failing: A check is denied, locked, misconfigured, or fails while other clients write. It no longer detects outages.
+client-check-failing: A check is denied, locked, misconfigured, or fails while the member serves other clients. It no longer detects outages.
 certificate-expiring: >-
   A member's TLS certificate, or an authority in its chain, expires in less than {certificate-warning-hours} hours. It pages below
   {certificate-page-hours} hours. After expiry, new connections fail. The agent's client certificate for that member also counts, but only warns.

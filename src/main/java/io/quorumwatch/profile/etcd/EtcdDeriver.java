@@ -5,6 +5,7 @@ import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.reading.Deriver;
@@ -14,9 +15,11 @@ import io.quorumwatch.profile.reading.SecondLeaders;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ProbePlan;
+import io.quorumwatch.state.GatewayFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +47,7 @@ public final class EtcdDeriver implements Deriver {
     private static final int INTERNAL_DESCRIPTORS = 10;
 
     private final Map<String, EtcdMember> members = new HashMap<>();
+    private final Set<String> passedRequests = new HashSet<>();
     private final RoundTrips roundTrips = new RoundTrips();
     private final EmptyLeaders emptyLeaders = new EmptyLeaders();
     private final @Nullable Duration probeInterval;
@@ -81,7 +85,7 @@ public final class EtcdDeriver implements Deriver {
                 .max()
                 .orElse(0);
         MemberReading enriched = members.computeIfAbsent(
-                        reading.member(), name -> new EtcdMember(probeInterval, grpcPort))
+                        reading.member(), name -> new EtcdMember(probeInterval, grpcPort, new Gateway(passedRequests)))
                 .enrich(reading, look.probe(), page, highestCommit, roundTrips.update(reading, page), certificates);
         if (look.probe() != null) {
             certificates = look.probe().peerCertificates();
@@ -104,6 +108,11 @@ public final class EtcdDeriver implements Deriver {
     @Override
     public void resume(Instant until, List<Verdict> active) {
         emptyLeaders.resume(active);
+        if (active.stream()
+                .anyMatch(verdict -> Condition.CLIENT_CHECK_FAILING.isOf(verdict)
+                        && GatewayFailure.CHECK.equals(verdict.evidence().get("check")))) {
+            passedRequests.addAll(Gateway.REQUESTS);
+        }
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.state.GatewayFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -40,6 +41,7 @@ final class EtcdMember {
     private final Map<String, Instant> snapshotSeenAt = new TreeMap<>();
     private final boolean probesEnabled;
     private final GrpcPort grpcPort;
+    private final Gateway gateway;
     private final OwnCertificate certificate;
     private Signals previous = Signals.NONE;
     private @Nullable ProbeResult probe;
@@ -54,7 +56,8 @@ final class EtcdMember {
     private boolean gaugeShowedLearner;
     private boolean healthHasPassed;
 
-    EtcdMember(@Nullable Duration probeInterval, GrpcPort grpcPort) {
+    EtcdMember(@Nullable Duration probeInterval, GrpcPort grpcPort, Gateway gateway) {
+        this.gateway = gateway;
         this.grpcPort = grpcPort;
         probesEnabled = probeInterval != null;
         certificate = new OwnCertificate(Objects.requireNonNullElse(probeInterval, Duration.ZERO));
@@ -72,12 +75,19 @@ final class EtcdMember {
             learner = null;
         }
         // The first scrape after a restart may still carry a probe of the previous process.
-        acceptProbe(reading.restarted() ? null : latest);
+        boolean newProbe = acceptProbe(reading.restarted() ? null : latest);
         updateRole(reading, page);
         List<String> knownIds = knownMembers.update(reading, page);
         List<Alarm> inferred = inference.update(reading, page);
         boolean probeFoundAlarms = report.alarms() != null && !report.alarms().isEmpty();
         boolean isLearner = learner == null ? reading.role().equals("learner") : learner;
+        if (newProbe && probe != null) {
+            gateway.observe(
+                    probe,
+                    !isLearner
+                            && reading.signals().isTrue(Signal.HEARS_LEADER)
+                            && !Objects.equals(report.healthy(), false));
+        }
         Signals.Builder signals = reading.signals().toBuilder();
         if (isLearner) {
             signals.set(Signal.LEARNER, 1);
@@ -108,8 +118,18 @@ final class EtcdMember {
                 certificates,
                 snapshotsTo(reading, page),
                 List.of(),
-                attributes);
+                allAttributes());
         return reading.with(signals.build(), status);
+    }
+
+    private Map<String, String> allAttributes() {
+        GatewayFailure failure = gateway.failure();
+        if (failure == null) {
+            return attributes;
+        }
+        Map<String, String> all = new TreeMap<>(attributes);
+        all.putAll(failure.attributes());
+        return all;
     }
 
     /** As with a client check, a failure before the first pass counts only if it is a timeout or etcd's own report. */
@@ -157,10 +177,11 @@ final class EtcdMember {
         return List.copyOf(snapshotSeenAt.keySet());
     }
 
-    private void acceptProbe(@Nullable ProbeResult latest) {
+    /** Returns whether it differs from the previous one. */
+    private boolean acceptProbe(@Nullable ProbeResult latest) {
         ProbeResult responses = latest == null ? null : new ProbeResult(latest.connection(), latest.responses());
         if (Objects.equals(responses, probe)) {
-            return;
+            return false;
         }
         probe = responses;
         report = latest == null ? ProbeReport.NONE : ProbeReport.of(latest);
@@ -183,6 +204,7 @@ final class EtcdMember {
                 attributes.put(RecoveryBook.Plan.SEVERAL_ADDRESSES, "true");
             }
         }
+        return true;
     }
 
     /** A URL that several members advertise is a load balancer's, and may lead to another member. */

@@ -83,7 +83,12 @@ record ProbeReport(
                         || reason.isEmpty()
                         || OWN_REASON.matcher(reason).lookingAt()
                 ? null
-                : reason.substring(0, Math.min(reason.length(), MAX_REASON)).replaceAll("[\\p{C}\\s]+", " ");
+                : quotable(reason);
+    }
+
+    /** A server's text as one short line. */
+    static String quotable(String text) {
+        return text.substring(0, Math.min(text.length(), MAX_REASON)).replaceAll("[\\p{C}\\s]+", " ");
     }
 
     /** The gateway omits empty fields, so only the header distinguishes an empty result from another server's JSON. */

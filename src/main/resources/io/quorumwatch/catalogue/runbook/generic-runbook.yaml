@@ -961,6 +961,13 @@ remedies:
     step: To find out why it exited, {exit-log}. No action is needed if you restarted it yourself.
     action: {inspect: log}
   client-check-failing:
+    - if: [detail.check=gateway]
+      brief: Read the log of {member}, whose HTTP gateway fails with "{detail.error}". Clients such as Patroni need that gateway.
+      step: >-
+        The HTTP gateway of {member} fails with "{detail.error}". Clients that use it, such as Patroni, are affected, and gRPC clients need not
+        be. Read the log of {member}. After a TLS error, check that its server certificate also allows client authentication, because the
+        gateway presents it to its own member.
+      action: {inspect: [log, configuration]}
     - if: [detail.fault=rate_limit]
       brief: Try {member} from a client on another host, because it limits the rate of the agent's requests.
       step: >-
