@@ -11,6 +11,7 @@ import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -51,19 +52,9 @@ class ReleasedAlertsVertxTest {
         for (String name : List.of(DeliveryFile.NAME, "journal-00000001.jsonl")) {
             Files.copy(Path.of("src/test/resources/released", release, "journal", name), directory.resolve(name));
         }
-        Files.createFile(directory.resolve(DeliveryFile.MARKER));
         var state = StateDirectories.of(directory);
-        List<StoredAlert> stored = new DeliveryFile(state)
-                .open().orElseThrow().alerts().stream()
-                        .filter(each -> each.opened()
-                                && !each.alert().resolved()
-                                && each.alert().cluster().equals("kv"))
-                        .toList();
-        Alert latest = stored.stream()
-                .map(StoredAlert::alert)
-                .max(Comparator.comparing(each -> each.content().at()))
-                .orElseThrow();
-        Instant now = latest.content().at().plusSeconds(60);
+        List<StoredAlert> stored = openAlerts();
+        Instant now = latest(stored).content().at().plusSeconds(60);
         Journal journal = new Journal(state, "released", new Failing(), new FixedClock(now, 0));
         String deployment = Waiting.await(vertx.deployVerticle(journal));
         Incident incident = journal.remembered().clusters().stream()
@@ -73,6 +64,60 @@ class ReleasedAlertsVertxTest {
                 .orElseThrow();
         Waiting.await(vertx.undeploy(deployment));
 
+        assertContinuesAndResolves(stored, incident);
+    }
+
+    /**
+     * Releases before 0.5.0 had no alert for the outage alone. 8b6ed980 stored {@code quorum-lost} in the on-call alert, and its successors
+     * stored {@code cluster-not-ready} there. The fixture has no Alertmanager, so its second PagerDuty stands in for one.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"quorum-lost", "cluster-not-ready"})
+    void anOutageThatWasStoredInTheOnCallAlertStaysThere(String condition) throws Exception {
+        Files.writeString(
+                directory.resolve(DeliveryFile.NAME),
+                Files.readString(Path.of("src/test/resources/released/8b6ed980", DeliveryFile.NAME))
+                        .replace("quorum-lost", condition)
+                        .replace("pagerduty:510dd5920e7d", "alertmanager:510dd5920e7d"));
+        List<StoredAlert> stored = openAlerts();
+
+        // The fixture has no journal, but a webhook's alert holds the whole incident.
+        assertContinuesAndResolves(
+                stored, alertsAt(world.webhook, stored).get(0).content());
+
+        assertThat(world.pagerDuty.messages).extracting(Message::key).containsOnly("a quorumwatch/kv");
+        assertThat(world.alertmanager.last().json().getJsonObject("labels").getMap())
+                .isEqualTo(Map.of(
+                        "alertname",
+                        "QuorumwatchIncident",
+                        "watched",
+                        "kv",
+                        "severity",
+                        "page",
+                        "audience",
+                        "on-call"));
+    }
+
+    private List<StoredAlert> openAlerts() throws IOException {
+        Files.createFile(directory.resolve(DeliveryFile.MARKER));
+        return new DeliveryFile(StateDirectories.of(directory))
+                .open().orElseThrow().alerts().stream()
+                        .filter(each -> each.opened()
+                                && !each.alert().resolved()
+                                && each.alert().cluster().equals("kv"))
+                        .toList();
+    }
+
+    private static Alert latest(List<StoredAlert> stored) {
+        return stored.stream()
+                .map(StoredAlert::alert)
+                .max(Comparator.comparing(each -> each.content().at()))
+                .orElseThrow();
+    }
+
+    private void assertContinuesAndResolves(List<StoredAlert> stored, Incident incident) {
+        Alert latest = latest(stored);
+        Instant now = latest.content().at().plusSeconds(60);
         world.kill(world.agent());
         world.time.advance(Duration.between(world.time.wall(), now));
         world.kill(world.agent());
