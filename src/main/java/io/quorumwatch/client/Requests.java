@@ -1,5 +1,6 @@
 package io.quorumwatch.client;
 
+import java.util.function.BiFunction;
 import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.ListenAddress;
 import io.vertx.core.Future;
@@ -20,8 +21,16 @@ public record Requests(HttpClientAgent client, AccessFiles files) {
 
     /** Returns an unsent request on a new connection, which the caller must close. */
     public Future<HttpClientRequest> open(Endpoint endpoint, RequestOptions defaults) {
+        return open(endpoint, defaults, this::connect);
+    }
+
+    /** The same, on the connection that {@code connector} opens with the prepared options. */
+    public Future<HttpClientRequest> open(
+            Endpoint endpoint,
+            RequestOptions defaults,
+            BiFunction<Endpoint, RequestOptions, Future<HttpClientConnection>> connector) {
         return prepare(endpoint, defaults)
-                .compose(options -> connect(endpoint, options).compose(connection -> {
+                .compose(options -> connector.apply(endpoint, options).compose(connection -> {
                     // Connection errors also fail the response, which is where the caller handles them.
                     connection.exceptionHandler(ignored -> {});
                     return connection

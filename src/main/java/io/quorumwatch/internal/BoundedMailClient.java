@@ -1,5 +1,8 @@
 package io.quorumwatch.internal;
 
+import java.lang.reflect.Method;
+import java.lang.reflect.InvocationHandler;
+import io.vertx.core.net.NetSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -46,6 +49,12 @@ public final class BoundedMailClient {
         SENT
     }
 
+    /** Opens the connection to the server. */
+    @FunctionalInterface
+    public interface Connector {
+        Future<NetSocket> connect(NetClient client, int port, String host);
+    }
+
     private final Vertx vertx;
     private final Context context;
     private final Duration timeout;
@@ -68,8 +77,8 @@ public final class BoundedMailClient {
     }
 
     /** Call it once. When the future completes, the connection is being closed, so a late mail cannot overtake a newer one. */
-    public Future<Void> send(MailConfig config, MailMessage message) {
-        MailClient client = MailClient.create(intercept(VertxInternal.class, vertx, this::observe), config);
+    public Future<Void> send(MailConfig config, MailMessage message, Connector connector) {
+        MailClient client = MailClient.create(intercept(VertxInternal.class, vertx, created -> observe(created, connector)), config);
         var unused = client.sendMail(message).onComplete(accepted -> result.tryComplete(), result::tryFail);
         var unusedEnd = result.future().onComplete(ended -> sent.tryComplete());
 
@@ -109,14 +118,15 @@ public final class BoundedMailClient {
         }
     }
 
-    private @Nullable Object observe(@Nullable Object created) {
-        if (!(created instanceof NetClient)) {
+    private @Nullable Object observe(@Nullable Object created, Connector connector) {
+        if (!(created instanceof NetClient client)) {
             return created;
         }
-        return intercept(
+        return proxy(
                 NetClient.class,
-                created,
-                returned -> returned instanceof Future<?> future ? future.map(this::limit) : returned);
+                (proxy, method, args) -> method.getName().equals("connect") && args[0] instanceof Integer port && args[1] instanceof String host
+                        ? connector.connect(client, port, host).map(this::limit)
+                        : invoke(method, client, args));
     }
 
     private @Nullable Object limit(@Nullable Object connected) {
@@ -159,12 +169,18 @@ public final class BoundedMailClient {
 
     /** Returns a proxy that passes the result of every call through {@code after}. */
     private static <T> T intercept(Class<T> type, Object target, UnaryOperator<@Nullable Object> after) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (proxy, method, args) -> {
-            try {
-                return after.apply(method.invoke(target, args));
-            } catch (InvocationTargetException thrown) {
-                throw thrown.getCause();
-            }
-        }));
+        return proxy(type, (proxy, method, args) -> after.apply(invoke(method, target, args)));
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private static @Nullable Object invoke(Method method, Object target, Object[] args) throws Throwable {
+        try {
+            return method.invoke(target, args);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getCause();
+        }
     }
 }

@@ -1,5 +1,9 @@
 package io.quorumwatch.notify;
 
+import io.vertx.core.net.SocketAddress;
+import io.vertx.core.net.ProxyOptions;
+import io.vertx.core.http.HttpClientConnection;
+import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
@@ -44,6 +48,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
     private final Vertx vertx;
     private final AccessFiles files;
     private final Requests requests;
+    private final HostAddresses addresses;
     private final TlsPortGuard tlsPorts;
     private final SmtpClient smtp;
     private final AgentClock clock;
@@ -58,7 +63,8 @@ final class ReceiverClient implements Transport, AutoCloseable {
         HttpClientOptions options =
                 new HttpClientOptions().setKeepAlive(false).setConnectTimeout((int) TIMEOUT.toMillis());
         requests = new Requests(vertx.createHttpClient(options), files);
-        tlsPorts = new TlsPortGuard(vertx, requests, TIMEOUT, requests::connect);
+        addresses = new HostAddresses(vertx);
+        tlsPorts = new TlsPortGuard(vertx, requests, TIMEOUT, this::connect);
         smtp = new SmtpClient(vertx, files, spares, SmtpClient.TIMEOUT, clock);
     }
 
@@ -196,7 +202,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .putHeader(HttpHeaders.USER_AGENT, "quorumwatch");
         long deadline = clock.nanos() + TIMEOUT.toNanos();
-        Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options))
+        Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options, this::connect))
                 .onSuccess(request -> tlsPorts.observe(endpoint, request));
         // A connection that opens after the timeout is closed unused: a late request could overtake a newer one.
         return within(TIMEOUT, opened)
@@ -207,6 +213,21 @@ final class ReceiverClient implements Transport, AutoCloseable {
                     }
                 }))
                 .recover(failure -> Future.failedFuture(deliveryFailure(destination, failure, opened.succeeded())));
+    }
+
+    /** Only the address changes, so TLS and {@code Host} keep the name. A proxy resolves the receiver's name by itself. */
+    private Future<HttpClientConnection> connect(Endpoint endpoint, RequestOptions options) {
+        ProxyOptions tunnel = options.getProxyOptions();
+        SocketAddress server = (SocketAddress) options.getServer();
+        return addresses.firstToOpen(
+                tunnel == null ? server.host() : tunnel.getHost(),
+                requests.connect(endpoint, options),
+                address -> requests.connect(
+                        endpoint,
+                        tunnel == null
+                                ? new RequestOptions(options).setServer(SocketAddress.inetSocketAddress(server.port(), address.getHostAddress()))
+                                : new RequestOptions(options).setProxyOptions(new ProxyOptions(tunnel).setHost(address.getHostAddress()))),
+                HttpClientConnection::close);
     }
 
     private static Throwable deliveryFailure(Destination destination, Throwable failure, boolean connected) {

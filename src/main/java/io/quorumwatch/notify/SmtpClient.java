@@ -1,5 +1,10 @@
 package io.quorumwatch.notify;
 
+import java.net.UnknownHostException;
+import java.net.InetSocketAddress;
+import java.net.InetAddress;
+import io.vertx.core.net.SocketAddress;
+import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.config.ReceiverConfig.Email;
@@ -42,6 +47,7 @@ final class SmtpClient {
     private final SpareDescriptors spares;
     private final Duration timeout;
     private final NetClient probes;
+    private final HostAddresses addresses;
     private final AgentClock clock;
     private final Map<String, MailQueue> queues = new HashMap<>();
     private final Map<String, Future<Void>> runningProbes = new HashMap<>();
@@ -53,6 +59,7 @@ final class SmtpClient {
         this.spares = spares;
         this.timeout = timeout;
         probes = vertx.createNetClient();
+        addresses = new HostAddresses(vertx);
     }
 
     /** Sends a mail that {@code EmailIntegration} has rendered. */
@@ -71,7 +78,7 @@ final class SmtpClient {
         return tls(destination)
                 .compose(tls -> spares.lendTo(() -> {
                     BoundedMailClient client = new BoundedMailClient(vertx, timeout, CONFIRMATION_TIMEOUT, onAdmitted);
-                    return client.send(config(destination, tls), new MailMessage(PrivateJson.object(mail)))
+                    return client.send(config(destination, tls), new MailMessage(PrivateJson.object(mail)), this::connect)
                             .andThen(ended -> reached.set(client.stage()));
                 }))
                 .recover(failure -> {
@@ -79,6 +86,20 @@ final class SmtpClient {
                     return Future.failedFuture(SmtpFailures.classify(
                             failure, stage, stage == Stage.SENT ? CONFIRMATION_TIMEOUT : timeout));
                 });
+    }
+
+    private Future<NetSocket> connect(NetClient client, int port, String host) {
+        return addresses.firstToOpen(
+                host, client.connect(port, host), address -> client.connect(named(host, address, port)), NetSocket::close);
+    }
+
+    /** TLS verifies the name that the address carries. */
+    private static SocketAddress named(String host, InetAddress address, int port) {
+        try {
+            return SocketAddress.inetSocketAddress(new InetSocketAddress(InetAddress.getByAddress(host, address.getAddress()), port));
+        } catch (UnknownHostException impossible) {
+            throw new IllegalStateException("an address has an invalid length", impossible);
+        }
     }
 
     /** Identifies all that decides whether the server admits the agent. */
@@ -109,7 +130,11 @@ final class SmtpClient {
                 .setSsl(email.tlsMode() == TlsMode.IMPLICIT)
                 .setTimeout((int) timeout.toMillis());
         return tls(destination)
-                .compose(tls -> spares.lendTo(() -> probes.connect(options.setSslOptions(tls))))
+                .compose(tls -> spares.lendTo(() -> addresses.firstToOpen(
+                        email.host(),
+                        probes.connect(options.setSslOptions(tls)),
+                        address -> probes.connect(new ConnectOptions(options).setRemoteAddress(named(email.host(), address, email.port()))),
+                        NetSocket::close)))
                 .compose(socket -> greeting(socket).andThen(greeted -> {
                     var unused = socket.write("QUIT\r\n")
                             .eventually(socket::close)

@@ -1,5 +1,6 @@
 package io.quorumwatch.notify;
 
+import io.vertx.core.net.NetClient;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -159,7 +160,7 @@ class SmtpClientVertxTest {
 
         DeliveryFailure failure = await(OnLoop.ask(vertx, () -> {
             BoundedMailClient client = new BoundedMailClient(vertx, Duration.ofDays(1), brief, () -> {});
-            return client.send(config, new MailMessage("a@example.org", "b@example.org", "subject", "text"))
+            return client.send(config, new MailMessage("a@example.org", "b@example.org", "subject", "text"), NetClient::connect)
                     .transform(ended ->
                             Future.succeededFuture(SmtpFailures.classify(ended.cause(), client.stage(), brief)));
         }));

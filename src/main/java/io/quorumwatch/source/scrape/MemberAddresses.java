@@ -1,5 +1,7 @@
 package io.quorumwatch.source.scrape;
 
+import java.net.InetAddress;
+import io.quorumwatch.client.HostAddresses;
 import io.netty.util.NetUtil;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
@@ -33,14 +35,11 @@ final class MemberAddresses {
     private static final Set<ScrapeFailure> NO_WAY =
             EnumSet.of(ScrapeFailure.REFUSED, ScrapeFailure.TIMEOUT, ScrapeFailure.UNREACHABLE);
 
-    /** More addresses than a member has; each may take the whole time that there is for connecting. */
-    private static final int MOST = 8;
-
     private static final long FORMER_TIMEOUT_MILLIS = 500;
 
     private final Vertx vertx;
     private final HttpClientAgent client;
-    private final HostsFile hostsFile;
+    private final HostAddresses addresses;
 
     /** The names whose cached addresses may be out of date: from a failed connection until the cache has a working answer. */
     private final Set<String> suspect = ConcurrentHashMap.newKeySet();
@@ -54,7 +53,7 @@ final class MemberAddresses {
     MemberAddresses(Vertx vertx, HttpClientAgent client) {
         this.vertx = vertx;
         this.client = client;
-        hostsFile = new HostsFile(vertx);
+        addresses = new HostAddresses(vertx);
     }
 
     /** Connects to the server of these options. */
@@ -123,8 +122,8 @@ final class MemberAddresses {
             return Future.failedFuture(first);
         }
         return VertxInternals.resolveUncached(vertx, host)
-                .compose(resolved -> withOtherFamily(host, resolved))
-                .compose(addresses -> tryAll(options, port, addresses, first))
+                .compose(resolved -> addresses.alternatives(host, resolved))
+                .compose(all -> tryAll(options, port, all, first))
                 .recover(last -> Future.failedFuture(first));
     }
 
@@ -135,22 +134,12 @@ final class MemberAddresses {
     }
 
     private Future<HttpClientConnection> tryAll(
-            HttpConnectOptions options, int port, List<InetSocketAddress> addresses, Throwable first) {
+            HttpConnectOptions options, int port, List<InetAddress> all, Throwable first) {
         Future<HttpClientConnection> connected = Future.failedFuture(first);
-        if (addresses.size() > 1) {
-            for (InetSocketAddress each : addresses.subList(0, Math.min(MOST, addresses.size()))) {
-                connected = connected.recover(failed -> connect(options, port, each));
-            }
+        for (InetAddress each : all) {
+            connected = connected.recover(failed -> connect(options, port, new InetSocketAddress(each, port)));
         }
         return connected;
     }
 
-    private Future<List<InetSocketAddress>> withOtherFamily(String host, List<InetSocketAddress> resolved) {
-        return hostsFile
-                .ipv6Addresses(host)
-                .map(listed -> Stream.concat(resolved.stream().map(InetSocketAddress::getAddress), listed.stream())
-                        .distinct()
-                        .map(address -> new InetSocketAddress(address, 0))
-                        .toList());
-    }
 }

@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.client;
 
 import io.netty.resolver.HostsFileEntriesProvider;
 import io.quorumwatch.internal.VertxInternals;
