@@ -113,7 +113,7 @@ final class NotifyCommand extends CommandGroup {
     }
 
     private void printText(Result result) {
-        String success = result.confirms() ? "ok" : "accepted; check the channel, because delivery can still fail";
+        String success = result.confirms() ? "ok" : "accepted; check that it arrived, because delivery can still fail";
         String outcome = result.error() == null
                 ? success + describe(result.clockOffset())
                 : "failed: " + TerminalText.escape(result.error());

@@ -137,7 +137,7 @@ public final class TestNotification {
             List<Future<Result>> results = new ArrayList<>();
             ReceiverNames.of(settings).forEach((receiver, name) -> {
                 if (reaches(receiver, settings)) {
-                    results.add(result(receiver, name, sendTo(client, receiver, alert.withShared(settings.labels()))));
+                    results.add(result(receiver, name, receiver.integration().confirmsDelivery(), sendTo(client, receiver, alert.withShared(settings.labels()))));
                 }
             });
             HeartbeatConfig heartbeat = settings.heartbeat();
@@ -145,18 +145,20 @@ public final class TestNotification {
                 results.add(result(
                         ReceiverFactory.heartbeat(heartbeat),
                         Heartbeat.NAME,
+                        // Some services also respond with 200 to a check that they do not have.
+                        false,
                         Heartbeat.call(client, heartbeat, agentId, clock.wall()).map(Duration.ZERO)));
             }
             return Future.all(results).andThen(sent -> client.close()).map(all -> all.<Result>list());
         });
     }
 
-    private static Future<Result> result(Receiver receiver, String name, Future<Duration> attempt) {
+    private static Future<Result> result(Receiver receiver, String name, boolean confirms, Future<Duration> attempt) {
         return attempt.transform(sent -> Future.succeededFuture(new Result(
                 receiver.kind(),
                 name,
                 sent.failed() ? String.valueOf(sent.cause().getMessage()) : null,
-                receiver.integration().confirmsDelivery(),
+                confirms,
                 sent.failed() ? Duration.ZERO : sent.result())));
     }
 

@@ -219,7 +219,7 @@ class NotifyCommandVertxTest {
         Ended ended = run("notify test --cluster kv --severity page", receivers);
 
         assertThat(ended.code()).isZero();
-        assertThat(ended.outLines()).hasSize(4).allMatch(line -> line.endsWith(" ok"));
+        assertThat(ended.outLines()).hasSize(4).allMatch(line -> line.startsWith("pagerduty") ? line.contains("check that it arrived") : line.endsWith(" ok"));
         assertThat(mock.requests())
                 .filteredOn(request -> request.body().contains("storage"))
                 .extracting(MockReceiver.Request::uri)
@@ -367,7 +367,7 @@ class NotifyCommandVertxTest {
         assertThat(mock.requests().get(0).uri()).isEqualTo("/hook?thread_id=1&wait=true");
         assertThat(run("notify test", "webhooks: {url: 'http://MOCK/hook', template: teams}")
                         .out())
-                .contains("accepted; check the channel");
+                .contains("accepted; check that it arrived");
     }
 
     @Test

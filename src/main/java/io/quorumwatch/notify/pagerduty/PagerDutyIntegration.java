@@ -72,6 +72,12 @@ public final class PagerDutyIntegration implements Integration {
         return ReceiverRole.PAGER;
     }
 
+    /** PagerDuty only queues an event. */
+    @Override
+    public boolean confirmsDelivery() {
+        return false;
+    }
+
     @Override
     public boolean routesBySecret() {
         return true;
