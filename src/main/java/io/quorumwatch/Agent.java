@@ -245,8 +245,8 @@ public final class Agent extends VerticleBase {
      *
      * @hidden
      */
-    public void refuseReload(String why) {
-        deployed().reconfiguration().refuseReload(why);
+    public void refuseReload(String why, String location) {
+        deployed().reconfiguration().refuseReload(why, location);
     }
 
     /** Stops the agent as undeploying does, but leaves this verticle deployed. It also interrupts a start, which then fails. */

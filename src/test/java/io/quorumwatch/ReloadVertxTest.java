@@ -95,7 +95,7 @@ class ReloadVertxTest {
     void aConfigurationThatWasRefusedHurtsHealthUntilAGoodOneComes() throws Exception {
         agent.start(kv(""));
 
-        agent.agent().refuseReload("quorumwatch.yaml:3: no such profile");
+        agent.agent().refuseReload("quorumwatch.yaml:3: no such profile", "quorumwatch.yaml:3");
 
         eventuallySays("/health/agent/config", "\"reason\":\"config-reload-failed\"");
         eventuallySays("/health", "\"causes\":[\"agent/config\"");

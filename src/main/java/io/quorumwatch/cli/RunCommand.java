@@ -128,7 +128,7 @@ final class RunCommand implements Callable<Integer> {
                                     : String.valueOf(failure.getMessage())));
             ConfigWarning.log(next.config(), next.mistakes());
         } catch (InvalidConfigException | RuntimeException refused) {
-            agent.refuseReload(String.valueOf(refused.getMessage()));
+            agent.refuseReload(String.valueOf(refused.getMessage()), ErrorLocation.of(path, refused));
         }
     }
 }

@@ -34,6 +34,18 @@ public final class ConfigSchema {
         return schema.toPrettyString() + "\n";
     }
 
+    /** The names of all fixed keys, at any depth. */
+    public static Set<String> keys() {
+        Set<String> names = new TreeSet<>();
+        collectKeys(definitions(), names);
+        return names;
+    }
+
+    private static void collectKeys(JsonNode node, Set<String> names) {
+        node.path("properties").fieldNames().forEachRemaining(names::add);
+        node.forEach(child -> collectKeys(child, names));
+    }
+
     /** The definitions that hold for every profile. The whole file is {@code config}. */
     static ObjectNode definitions() {
         ObjectNode definitions = (ObjectNode) Texts.tree(ConfigSchema.class, "config-schema.yaml");

@@ -65,12 +65,14 @@ public final class GuardServer extends VerticleBase {
     private final Function<Vertx, Advisor> advisors;
     private final GuardCollector decisions;
     private final Consumer<@Nullable String> bypasses;
+    private final Consumer<@Nullable String> deletions;
     private final Consumer<SortedMap<String, String>> stalls;
     private final AgentClock clock;
     private final Map<String, GuardedCluster> guards = new TreeMap<>();
     private GuardConfig config;
     private @Nullable HttpServer server;
     private @Nullable Alarm bypassEnds;
+    private @Nullable Alarm deletionEnds;
     private int inFlight;
     private int waiting;
 
@@ -81,6 +83,7 @@ public final class GuardServer extends VerticleBase {
      * Creates the webhook.
      *
      * @param bypasses gets a description when the guard was bypassed, and null when that has not happened for a while
+     * @param deletions the same, but only for a deletion without a review. Any client can cause the other bypasses
      * @param stalls regularly gets the refused removals that are safe but were not retried: a step for each pod
      */
     public GuardServer(
@@ -88,10 +91,12 @@ public final class GuardServer extends VerticleBase {
             Function<Vertx, Advisor> advisors,
             GuardCollector decisions,
             Consumer<@Nullable String> bypasses,
+            Consumer<@Nullable String> deletions,
             Consumer<SortedMap<String, String>> stalls,
             AgentClock clock) {
         this.stalls = stalls;
         this.bypasses = bypasses;
+        this.deletions = deletions;
         this.config = config;
         this.advisors = advisors;
         this.decisions = decisions;
@@ -101,6 +106,7 @@ public final class GuardServer extends VerticleBase {
     @Override
     public Future<?> start() {
         bypassEnds = new Alarm(Timers.of(vertx), clock, () -> bypasses.accept(null));
+        deletionEnds = new Alarm(Timers.of(vertx), clock, () -> deletions.accept(null));
         guard(config);
         Router router = Router.router(vertx);
         router.postWithRegex(PATH).handler(this::authorize);
@@ -171,6 +177,8 @@ public final class GuardServer extends VerticleBase {
     private void unreviewed(String deletion) {
         if (!config.warnOnly()) {
             bypassed("unreviewed", deletion);
+            deletions.accept(deletion);
+            Objects.requireNonNull(deletionEnds).setIn(BYPASS_REPORTED);
         }
     }
 

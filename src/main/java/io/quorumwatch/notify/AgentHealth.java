@@ -41,6 +41,16 @@ public interface AgentHealth {
         return null;
     }
 
+    /** Names the file, and perhaps the line and key, that made the latest reload fail; null if it succeeded. */
+    default @Nullable String failedReload() {
+        return null;
+    }
+
+    /** Describes a recent deletion of a guarded pod that the guard did not get to review; null if there was none. */
+    default @Nullable String unreviewedDeletion() {
+        return null;
+    }
+
     /** The pods whose removal the Kubernetes guard has stalled, each with the step that resumes it. */
     default Map<String, String> stalledRemovals() {
         return Map.of();

@@ -39,6 +39,9 @@ final class AgentIncident {
     /** Longer than a restart of an agent takes. */
     static final Duration FLEET_PENDING_PERIOD = Duration.ofSeconds(90);
 
+    /** A mistake that is corrected at once needs no message. */
+    private static final Duration RELOAD_PENDING_PERIOD = Duration.ofMinutes(1);
+
     static final Duration RECOVERY_PERIOD = Duration.ofSeconds(30);
 
     private static final Map<String, String> STEPS = Map.of(
@@ -49,6 +52,10 @@ final class AgentIncident {
             "Free disk space or fix the permissions of agent.journal-directory before you restart the agent.",
             Condition.MEMBER_LIMIT_EXCEEDED.key(),
             "Raise agent.max-members and reload the agent, or move clusters to another agent. Until then, faults of those members go unnoticed.",
+            Condition.CONFIG_RELOAD_FAILED.key(),
+            "Run `quorumwatch check` on that file, correct the error and reload. Until then the previous configuration runs, and the agent may not start again.",
+            Condition.GUARD_BYPASSED.key(),
+            "Pause drains and rollouts. Search the API server's log for `failing open`, and check that it reaches the webhook.",
             STATE_DAMAGED,
             "Check the agent's disk and what the file held, such as windows or acknowledgements. Then delete the `.damaged-` copy to clear this warning.",
             INTERNAL_ERROR,
@@ -74,6 +81,7 @@ final class AgentIncident {
     private final Map<String, Instant> missedPageAt = new HashMap<>();
 
     private @Nullable Instant incompleteSince;
+    private @Nullable Instant reloadFailedSince;
     private @Nullable Incident open;
     private Instant evaluatedAt = Instant.MIN;
     private boolean hasCommands = true;
@@ -161,6 +169,19 @@ final class AgentIncident {
     void memberLimit(@Nullable String problem, Instant now) {
         if (problem != null) {
             fails(Condition.MEMBER_LIMIT_EXCEEDED.key(), agent, Severity.WARNING, problem, now);
+        }
+    }
+
+    void failedReload(@Nullable String location, Instant now) {
+        reloadFailedSince = Instants.since(reloadFailedSince, location != null, now);
+        if (location != null && reloadFailedSince != null && !now.isBefore(reloadFailedSince.plus(RELOAD_PENDING_PERIOD))) {
+            fails(Condition.CONFIG_RELOAD_FAILED.key(), agent, Severity.WARNING, "see " + location, now);
+        }
+    }
+
+    void unreviewedDeletion(@Nullable String description, Instant now) {
+        if (description != null) {
+            fails(Condition.GUARD_BYPASSED.key(), agent, Severity.WARNING, description, now);
         }
     }
 

@@ -206,6 +206,8 @@ final class Dispatcher {
         agent.journal(health.journalError(), now);
         agent.damagedState(health.damagedState(), now);
         agent.memberLimit(health.membersBeyondLimit(), now);
+        agent.failedReload(health.failedReload(), now);
+        agent.unreviewedDeletion(health.unreviewedDeletion(), now);
         agent.internalErrors(health.barrier().errors(), now);
         agent.stalledRemovals(health.stalledRemovals(), now);
         agent.staleClusters(health.staleClusters(), now);

@@ -92,6 +92,7 @@ final class HttpAssembly {
                         vertx -> Advisor.of(new RestartAdvisor(vertx, served, clock)),
                         decisions,
                         outputs.selfReport()::guardBypassed,
+                        outputs.selfReport()::deletedWithoutReview,
                         outputs.selfReport()::removalsStalled,
                         clock);
         if (guard != null) {

@@ -64,6 +64,16 @@ record LocalHealth(
     }
 
     @Override
+    public @Nullable String failedReload() {
+        return report.failedReload();
+    }
+
+    @Override
+    public @Nullable String unreviewedDeletion() {
+        return report.unreviewedDeletion();
+    }
+
+    @Override
     public Map<String, String> stalledRemovals() {
         return report.stalledRemovals();
     }

@@ -56,7 +56,7 @@ public final class Reconfiguration {
                         .andThen(begun -> Prerequisites.check(next, parts.profiles, parts.fleet != null))
                         .compose(begun -> changes.reload(() -> applyReload(next, nextWeb)))
                         .onSuccess(scraped -> {
-                            parts.outputs.selfReport().reloaded(null);
+                            parts.outputs.selfReport().reloaded();
                             logger.atInfo()
                                     .addKeyValue("clusters", next.clusters().size())
                                     .log("config_reloaded");
@@ -78,8 +78,8 @@ public final class Reconfiguration {
         });
     }
 
-    public void refuseReload(String why) {
-        lifecycle.context().runOnContext(now -> parts.outputs.selfReport().reloaded(why));
+    public void refuseReload(String why, String location) {
+        lifecycle.context().runOnContext(now -> parts.outputs.selfReport().reloadFailed(why, location));
         logger.atError().addKeyValue("error", why).log("config_reload_failed");
     }
 

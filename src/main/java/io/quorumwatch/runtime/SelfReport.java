@@ -30,6 +30,8 @@ final class SelfReport implements Journal.Listener, DeliveryListener {
     private final AgentComponent guard;
     private List<String> maintenanceProblems = List.of();
     private volatile @Nullable String damagedState;
+    private volatile @Nullable String failedReload;
+    private volatile @Nullable String unreviewedDeletion;
     private @Nullable String saveError;
     private volatile SortedMap<String, String> stalledRemovals = Collections.emptySortedMap();
 
@@ -127,10 +129,32 @@ final class SelfReport implements Journal.Listener, DeliveryListener {
         return damagedState;
     }
 
-    /** The error is null if the configuration was applied. */
-    void reloaded(@Nullable String error) {
-        count(MetricNames.CONFIG_RELOADS, 1, error == null ? "ok" : "failed");
-        config.report("config", error);
+    void reloaded() {
+        count(MetricNames.CONFIG_RELOADS, 1, "ok");
+        config.works();
+        failedReload = null;
+    }
+
+    /** The error can quote the file, so receivers get only the location. */
+    void reloadFailed(String error, String location) {
+        count(MetricNames.CONFIG_RELOADS, 1, "failed");
+        config.fails(error);
+        failedReload = location;
+    }
+
+    @Nullable
+    String failedReload() {
+        return failedReload;
+    }
+
+    /** The description is null once the last one is long enough ago. */
+    void deletedWithoutReview(@Nullable String description) {
+        unreviewedDeletion = description;
+    }
+
+    @Nullable
+    String unreviewedDeletion() {
+        return unreviewedDeletion;
     }
 
     /** The description is null once the last bypass is long enough ago. */

@@ -39,6 +39,7 @@ class GuardServerVertxTest {
 
     private final int port = FreePorts.takeStable(1).get(0);
     private final List<String> bypasses = new CopyOnWriteArrayList<>();
+    private final List<String> deletions = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path directory;
@@ -71,6 +72,7 @@ class GuardServerVertxTest {
                 owner -> cluster,
                 new GuardCollector(),
                 bypasses::add,
+                deletions::add,
                 stalled -> {},
                 cluster.clock);
         Waiting.await(vertx.deployVerticle(server));
@@ -254,6 +256,7 @@ class GuardServerVertxTest {
 
         assertThat(evict("outdated", "etcd-0")).contains("guard.token-file");
         assertThat(bypasses).containsExactly("the webhook was called with a wrong token");
+        assertThat(deletions).isEmpty();
         assertThat(cluster.reservations().recent("kv")).isEmpty();
     }
 

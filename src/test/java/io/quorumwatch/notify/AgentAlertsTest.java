@@ -115,6 +115,33 @@ class AgentAlertsTest {
     }
 
     @Test
+    void aFailedReloadWarnsUnlessItIsCorrectedWithinAMinute() {
+        world.agent().failedReload = "a.yaml:3, clusters[0].profile";
+        world.advance(50);
+        world.agent().failedReload = null;
+        world.advance(60);
+        assertThat(world.slack.news()).isEmpty();
+
+        world.agent().failedReload = "a.yaml:3, clusters[0].profile";
+        world.advance(70);
+        assertThat(world.slack.last().json().encode()).contains("reload failed", "a.yaml:3, clusters[0].profile", "quorumwatch check");
+
+        world.agent().failedReload = null;
+        world.advance(40);
+        assertThat(world.slack.news()).containsExactly("agent warning", "agent resolved");
+        assertThat(world.pagerDuty.news()).isEmpty();
+    }
+
+    @Test
+    void aDeletionWithoutAReviewWarns() {
+        world.agent().unreviewedDeletion = "storage/etcd-1 was deleted without a review";
+        world.advance(5);
+
+        assertThat(world.slack.last().json().encode()).contains("storage/etcd-1", "Pause drains");
+        assertThat(world.slack.news()).containsExactly("agent warning");
+    }
+
+    @Test
     void membersBeyondTheLimitAreReportedOnceWithTheSetting() {
         world.agent().membersBeyondLimit = "agent.max-members is 2; not monitoring 3 of 5 members, in orders";
         world.advance(600);

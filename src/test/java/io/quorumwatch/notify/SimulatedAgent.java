@@ -58,6 +58,8 @@ final class SimulatedAgent
     boolean paused;
     boolean diskFull;
     String damagedState;
+    String failedReload;
+    String unreviewedDeletion;
     Map<String, String> stalledRemovals = Map.of();
     int staleClusters;
     String membersBeyondLimit;
@@ -335,6 +337,16 @@ final class SimulatedAgent
         return Stream.ofNullable(world.open.get(cluster))
                 .flatMap(incident -> incident.conditions().stream())
                 .anyMatch(each -> each.topic().equals(condition) && each.firing() && !each.recovering());
+    }
+
+    @Override
+    public @Nullable String failedReload() {
+        return failedReload;
+    }
+
+    @Override
+    public @Nullable String unreviewedDeletion() {
+        return unreviewedDeletion;
     }
 
     @Override
