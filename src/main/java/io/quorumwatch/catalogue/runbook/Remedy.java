@@ -1,5 +1,6 @@
 package io.quorumwatch.catalogue.runbook;
 
+import java.util.regex.Pattern;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -75,5 +76,12 @@ public record Remedy(
 
     public boolean isConditional() {
         return !requires.isEmpty() || !unless.isEmpty();
+    }
+
+    /** Only the text can tell for a user's remedy that declares nothing. */
+    public boolean mayRestart() {
+        return restarts == Restarts.UNDECLARED
+                ? Pattern.compile("(?i)\\b(restart|stop|kill|reboot)").matcher(template).find()
+                : restarts != Restarts.NONE;
     }
 }

@@ -93,15 +93,8 @@ public final class CauseGuide {
         String step = example(plan).render(key, alternatives.get(0).template());
         boolean needsWarning = !key.endsWith(Runbook.FIRST)
                 && remedies.containsKey(Runbook.RESTART_WARNING)
-                && mayRestart(alternatives.get(0));
+                && alternatives.get(0).mayRestart();
         return needsWarning ? null : step;
-    }
-
-    /** Only the text can tell for a user's remedy that declares nothing. */
-    private static boolean mayRestart(Remedy remedy) {
-        return remedy.restarts() == Restarts.UNDECLARED
-                ? remedy.template().toLowerCase(Locale.ROOT).contains("restart")
-                : remedy.restarts() != Restarts.NONE;
     }
 
     /** A plan with the default thresholds, for a cluster of one member with this name. */

@@ -8,13 +8,14 @@ import java.util.stream.Stream;
  * A rendered remedy, or several in a row.
  *
  * @param mayRestart the members that it may restart without declaring so
+ * @param suggestsRestart whether its text asks for such a restart. Otherwise they only get a caution
  */
-record Instruction(String text, List<Action> actions, List<String> mayRestart, boolean destructive) {
+record Instruction(String text, List<Action> actions, List<String> mayRestart, boolean suggestsRestart, boolean destructive) {
 
     static final Instruction NONE = of("");
 
     static Instruction of(String text) {
-        return new Instruction(text, List.of(), List.of(), false);
+        return new Instruction(text, List.of(), List.of(), false, false);
     }
 
     /** Joins the parts, each text once. What follows a numbered list starts on a line of its own. */
@@ -31,11 +32,12 @@ record Instruction(String text, List<Action> actions, List<String> mayRestart, b
                         .flatMap(part -> part.mayRestart.stream())
                         .distinct()
                         .toList(),
+                parts.stream().anyMatch(Instruction::suggestsRestart),
                 parts.stream().anyMatch(Instruction::destructive));
     }
 
     Instruction withText(String other) {
-        return new Instruction(other, actions, mayRestart, destructive);
+        return new Instruction(other, actions, mayRestart, suggestsRestart, destructive);
     }
 
     /** Whether it stops a member. That must not wait for restart advice, so it is no restart. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import java.util.stream.Stream;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Prose;
@@ -140,7 +141,7 @@ public final class Procedures {
                 .flatMap(action -> action.members().stream())
                 .flatMap(member -> approvals.startPause(member).stream())
                 .findFirst()
-                .map(text -> Instruction.join(List.of(new Instruction(text, List.of(pause), List.of(), false), step)))
+                .map(text -> Instruction.join(List.of(new Instruction(text, List.of(pause), List.of(), false, false), step)))
                 .orElse(step);
     }
 
@@ -284,7 +285,7 @@ public final class Procedures {
                 before.map(each -> "Do not restart " + each.member() + " yet.").orElse("");
         if (before.isPresent() && !shown.restarts().isEmpty()) {
             return new Instruction(
-                    warning + " " + before.get().text(), List.of(before.get().action()), List.of(), false);
+                    warning + " " + before.get().text(), List.of(before.get().action()), List.of(), false, false);
         }
         String price =
                 shown.restarts().size() == 1 ? approvals.price(shown.restarts().get(0)) : "";
@@ -310,8 +311,7 @@ public final class Procedures {
     private boolean isDisruptive(Instruction whole) {
         return whole.destructive()
                 || whole.fences()
-                || whole.restartChoices().stream()
-                        .flatMap(List::stream)
+                || Stream.concat(whole.restarts().stream(), whole.suggestsRestart() ? whole.mayRestart().stream() : Stream.empty())
                         .anyMatch(member -> file.state().serving(member, now).serves());
     }
 
