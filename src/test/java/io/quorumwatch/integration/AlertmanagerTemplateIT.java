@@ -31,6 +31,19 @@ class AlertmanagerTemplateIT {
         assertThat(render(template, alerts)).containsOnlyOnce("Start etcd-2.").containsOnlyOnce("Free disk space.");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"quorumwatch.slack.text", "quorumwatch.text", "quorumwatch.html"})
+    void aRecoveryShowsOnlyInItsOwnIncident(String template) throws IOException {
+        JsonObject ended = alert("1", "").put("status", "resolved");
+        ended.getJsonObject("annotations").put("incident", "kv-1").put("recovery", "kv returned to service");
+        JsonObject firing = alert("2", "Start etcd-2.");
+
+        firing.getJsonObject("annotations").put("incident", "kv-1");
+        assertThat(render(template, JsonArray.of(ended, firing))).contains("returned to service");
+        firing.getJsonObject("annotations").put("incident", "kv-2");
+        assertThat(render(template, JsonArray.of(ended, firing))).doesNotContain("returned to service");
+    }
+
     private static JsonObject alert(String fingerprint, String step) {
         return JsonObject.of("status", "firing", "fingerprint", fingerprint)
                 .put("labels", JsonObject.of("watched", "kv", "severity", "page"))
