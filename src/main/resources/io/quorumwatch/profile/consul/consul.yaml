@@ -202,7 +202,7 @@ rules:
 fatal-errors:
   - refusing to rejoin cluster
   - uuid string is wrong length
-  - Failed to setup node ID
+  - to setup node ID
   - failed to load any existing snapshots
   - no space left on device
   - address already in use

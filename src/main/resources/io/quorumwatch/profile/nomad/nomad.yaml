@@ -10,8 +10,8 @@ terminology: {member: server}
 # Nomad's Raft gauges are refreshed every 10 s and outlive leadership by a minute, so the profile reads only the API.
 pages: {format: none}
 requests:
-  # Nomad refuses an expired token with status 500, and also one that is no UUID, which it tries as a workload identity.
-  self: {path: /v1/agent/self, denied: &rejected [ACL token expired, invalid workload identity]}
+  # Nomad refuses an expired token with status 500, and also one that is no UUID, in words that changed with 1.11.1.
+  self: {path: /v1/agent/self, denied: &rejected [ACL token expired, invalid workload identity, acl token lookup failed]}
   # Forwarded to the leader. Without one it blocks for 5 s.
   autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s, denied: *rejected}
   # Summarizes the last 10 s. The leader adds seven gauges for each task group.
