@@ -63,6 +63,16 @@ record Alert(
                         "Other agents are up, but clusters that only this agent covers are unmonitored. Check its"
                                 + " process and network path."),
                 new Alert(
+                        "cluster-unwatched",
+                        "count without (instance, pod) (" + RecordingRule.LAST_WATCHED.metric() + ")"
+                                + " unless on (watched) quorumwatch_component_status unless on (watched) quorumwatch_fleet_replicas"
+                                + " and on () quorumwatch_info",
+                        Duration.ofMinutes(2),
+                        labels(Severity.PAGE, null),
+                        "{{ $labels.watched }}: The last agent that watched the cluster is down",
+                        "No rule can fire for this cluster. Start its agent, or add the cluster to another one. If it was retired on"
+                                + " purpose, silence this alert, which ends after a day."),
+                new Alert(
                         "cluster-unjudged",
                         "max without (instance, pod, component, status)"
                                 + " (quorumwatch_component_status{status!=\"ready\", watched!=\"" + ClusterConfig.AGENT

@@ -35,6 +35,15 @@ final class MonitoringScenarios {
                                 "1 0x9",
                                 "up{instance=\"another:9100\", job=\"node\"}",
                                 "0x9"));
+            case "cluster-unwatched" ->
+                scenario(
+                        alert,
+                        CLUSTER_LABELS,
+                        Map.of(
+                                series("info", AGENT), "1 stale",
+                                series("info", OTHER_AGENT), "1x9",
+                                series("component_status", AGENT, FAULTY, AFFECTED), "0 stale",
+                                series("component_status", OTHER_AGENT, OTHER, AFFECTED), "0 stale"));
             case "cluster-unjudged" ->
                 scenario(
                         alert,

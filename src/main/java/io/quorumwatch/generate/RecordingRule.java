@@ -57,7 +57,20 @@ enum RecordingRule {
     SUBJECTS("quorumwatch:condition_subject:alerting", """
             max without (instance, pod) (quorumwatch_condition_subject unless ignoring (condition, subject) quorumwatch:agent_cut_off:current)
             or ignoring (subject)
-              (quorumwatch:condition_subject:alerting and ignoring (subject, severity) quorumwatch:condition_firing:alerting)""");
+              (quorumwatch:condition_subject:alerting and ignoring (subject, severity) quorumwatch:condition_firing:alerting)"""),
+
+    /**
+     * When each agent last exported each cluster. The entry stays for a day while the agent is away and no other has the cluster, so a
+     * cluster that a running agent has removed leaves none.
+     */
+    LAST_WATCHED("quorumwatch:cluster_last_watched:timestamp", """
+            max without (component, status) (timestamp(quorumwatch_component_status{watched!="agent"}))
+            or
+            (
+              quorumwatch:cluster_last_watched:timestamp > time() - 86400
+                unless on (watched) quorumwatch_component_status
+                unless on (job, instance) quorumwatch_info
+            )""");
 
     private final String metric;
     private final String expression;

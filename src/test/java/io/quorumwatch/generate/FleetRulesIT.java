@@ -1,5 +1,7 @@
 package io.quorumwatch.generate;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.testing.Waiting;
@@ -48,6 +50,33 @@ class FleetRulesIT {
         verify(
                 scenarios,
                 scenarios.stream().flatMap(each -> each.expectations().stream()).toList());
+    }
+
+    /** The agent a0 goes away after one step, and a1 stays or goes with it. */
+    @ParameterizedTest
+    @CsvSource({
+        "'1 stale', '1x9', '_', QuorumwatchClusterUnwatched",
+        "'1 stale _ 1x9', '1x9', '_', ''",
+        "'1x9', '1x9', '_', ''",
+        "'1 stale', '1x9', '_ _ 0x9', ''",
+        "'1 stale', '1 stale', '_', QuorumwatchAgentAbsent"
+    })
+    void aClusterPagesOnceWhenItsLastAgentIsGone(String first, String second, String takeover, String page) throws IOException {
+        String cluster = "quorumwatch_component_status{job='agents', instance='%s', watched='kv', component='service', status='not_ready'}";
+        List<Fields> series = Map.of(
+                        "quorumwatch_info{job='agents', instance='a0'}", first,
+                        "quorumwatch_info{job='agents', instance='a1'}", second,
+                        cluster.formatted("a0"), "0 stale",
+                        cluster.formatted("a1"), takeover)
+                .entrySet().stream()
+                .map(each -> new Fields().and("series", each.getKey()).and("values", each.getValue()))
+                .toList();
+        Fields expected = new Fields()
+                .and("expr", "count by (alertname) (ALERTS{alertstate='firing', severity='page'})")
+                .and("eval_time", "300s")
+                .and("exp_samples", page.isEmpty() ? List.of() : List.of(Map.of("labels", "{alertname='" + page + "'}", "value", 1)));
+
+        evaluate(series, List.of(expected));
     }
 
     @Test
@@ -99,14 +128,14 @@ class FleetRulesIT {
     }
 
     private void verify(List<FleetScenario> scenarios, List<Fields> expectations) throws IOException {
+        evaluate(scenarios.stream().flatMap(each -> each.series().stream()).toList(), expectations);
+    }
+
+    private void evaluate(List<Fields> series, List<Fields> expectations) throws IOException {
         String step = FleetScenario.STEP_SECONDS + "s";
         Fields test = new Fields()
                 .and("interval", step)
-                .and(
-                        "input_series",
-                        scenarios.stream()
-                                .flatMap(each -> each.series().stream())
-                                .toList())
+                .and("input_series", series)
                 .and("promql_expr_test", expectations);
         Files.writeString(directory.resolve("rules.yaml"), AlertRules.yaml(Scope.builtIn(), null));
         Files.writeString(

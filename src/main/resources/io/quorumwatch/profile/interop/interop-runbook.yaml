@@ -101,6 +101,11 @@ remedies:
       Check that the source chain's node is in sync and still has the referenced block.
       If that chain has no member, add one, or list the whole dependency set in parameters.chains.
     action: {inspect: status, of: all}
+  safe-message-unverified.first:
+    step: >-
+      Find the message in GET /api/v1/clusters/{cluster}/messages?status=pending,unwatched and compare it with its source log on an
+      independent node. It may still be valid.
+    action: {inspect: data}
   safe-message-unverified:
     - if: [detail.says]
       brief: >-
