@@ -74,6 +74,7 @@ public final class Checker {
     private final @Nullable WriteCheck write;
     private final Duration interval;
     private final Runner runner;
+    private final BlockedCheck blocked = new BlockedCheck();
 
     private Signals signals = Signals.NONE;
     private @Nullable List<Boolean> situation;
@@ -100,7 +101,7 @@ public final class Checker {
                 shared.runs().forEndpoint(endpoint),
                 run -> run(run).map(result -> {
                     boolean timedOut = result != null && result.outcome() == Outcome.TIMED_OUT;
-                    return run.isOwnTimeout(timedOut) ? Runner.RETRY_DELAY : store(result);
+                    return run.isOwnTimeout(timedOut) ? Runner.RETRY_DELAY : Collections.max(List.of(store(result), blocked.delayAfter(result, shared.runs().clock().nanos())));
                 }));
     }
 
@@ -149,7 +150,9 @@ public final class Checker {
         signals = reading.seen() ? reading.signals() : signals;
         updatePort();
         List<Boolean> now = List.of(reading.seen(), applies(), signal(SignalNames.STATE_UNKNOWN) > 0);
-        if (!now.equals(situation) || reading.restarted()) {
+        // Only a request over HTTP is known to wait for the log that scrapes show.
+        boolean unblocked = spec.protocol() == Protocol.HTTP && blocked.endsWith(reading);
+        if (!now.equals(situation) || reading.restarted() || unblocked) {
             situation = now;
             var unused = runner.runSoon();
         }

@@ -1,0 +1,55 @@
+package io.quorumwatch.source.check;
+
+import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spaces out a check that waits for a Raft log which stands still. The server keeps a socket for each abandoned request until the log moves.
+ * Scrapes show when it does, so the check is then repeated at once, and the recovery is seen no later. Pure.
+ */
+final class BlockedCheck {
+
+    /** A shorter fault keeps the usual retries. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    /** The member's place in the log; empty unless its latest scrape has shown one. */
+    private List<Double> position = List.of();
+
+    private @Nullable Long blockedSinceNanos;
+    private boolean delayed;
+
+    /** Returns whether a check that is being delayed must run now. */
+    boolean endsWith(MemberReading reading) {
+        List<Double> next = reading.seen() && reading.signals().has(Signal.COMMIT_INDEX)
+                ? Stream.of(Signal.COMMIT_INDEX, Signal.APPLIED_INDEX, Signal.TERM, Signal.LEADS, Signal.HEARS_LEADER)
+                        .map(reading.signals()::get)
+                        .toList()
+                : List.of();
+        boolean moved = !next.equals(position);
+        boolean due = moved && delayed;
+        position = next;
+        if (moved) {
+            blockedSinceNanos = null;
+            delayed = false;
+        }
+        return due;
+    }
+
+    /** Returns the least delay after this result. It grows with the fault, so the number of abandoned requests hardly does. */
+    Duration delayAfter(@Nullable ClientCheck result, long nanos) {
+        boolean abandoned = result != null && result.outcome() == ClientCheck.Outcome.TIMED_OUT && result.fault() == null;
+        if (!abandoned || position.isEmpty()) {
+            blockedSinceNanos = null;
+        } else if (blockedSinceNanos == null) {
+            blockedSinceNanos = nanos;
+        }
+        Duration blocked = blockedSinceNanos == null ? Duration.ZERO : Duration.ofNanos(nanos - blockedSinceNanos);
+        delayed = blocked.compareTo(PATIENCE) >= 0;
+        return delayed ? blocked : Duration.ZERO;
+    }
+}
