@@ -51,6 +51,15 @@ groups:
           max without (instance, pod) (quorumwatch_condition_subject unless ignoring (condition, subject) quorumwatch:agent_cut_off:current)
           or ignoring (subject)
             (quorumwatch:condition_subject:alerting and ignoring (subject, severity) quorumwatch:condition_firing:alerting)
+      - record: quorumwatch:cluster_last_watched:timestamp
+        expr: |-
+          max without (component, status) (timestamp(quorumwatch_component_status{watched!="agent"}))
+          or
+          (
+            quorumwatch:cluster_last_watched:timestamp > time() - 86400
+              unless on (watched) quorumwatch_component_status
+              unless on (job, instance) quorumwatch_info
+          )
       - alert: QuorumwatchApplyBacklog
         expr: quorumwatch:condition_firing:alerting{condition="apply-backlog"}
         labels:
@@ -1192,7 +1201,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: A message on the node became safe or final without being verified{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The agent cannot read the referenced log. If the message is forged, the chain will no longer replace its block. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The agent cannot read the referenced log. If the message is forged, the chain will no longer replace its block. This text quotes default thresholds; the cluster's may differ. Find the message in GET /api/v1/clusters/{{ $labels.watched }}/messages?status=pending,unwatched and compare it with its source log on an independent node. It may still be valid. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchServerRegistryIncomplete
         expr: quorumwatch:condition_firing:alerting{condition="server-registry-incomplete"}
         labels:
@@ -1353,6 +1362,15 @@ groups:
         annotations:
           summary: Quorumwatch agent {{ $labels.instance }} is down
           description: Other agents are up, but clusters that only this agent covers are unmonitored. Check its process and network path.
+      - alert: QuorumwatchClusterUnwatched
+        expr: count without (instance, pod) (quorumwatch:cluster_last_watched:timestamp) unless on (watched) quorumwatch_component_status unless on (watched) quorumwatch_fleet_replicas and on () quorumwatch_info
+        for: 2m
+        labels:
+          audience: on-call
+          severity: page
+        annotations:
+          summary: '{{ $labels.watched }}: The last agent that watched the cluster is down'
+          description: No rule can fire for this cluster. Start its agent, or add the cluster to another one. If it was retired on purpose, silence this alert, which ends after a day.
       - alert: QuorumwatchClusterUnjudged
         expr: max without (instance, pod, component, status) (quorumwatch_component_status{status!="ready", watched!="agent"} unless ignoring (component, status) quorumwatch:agent_cut_off:current) == 1 unless on (watched) quorumwatch:condition_firing:last3m == 1
         for: 5m

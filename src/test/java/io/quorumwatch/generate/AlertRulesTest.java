@@ -1,5 +1,10 @@
 package io.quorumwatch.generate;
 
+import java.util.TreeSet;
+import java.util.Set;
+import io.quorumwatch.incident.diagnosis.CauseGuide;
+import java.util.ArrayList;
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -30,6 +35,24 @@ class AlertRulesTest {
                 .contains(Condition.keys().stream()
                         .map(key -> "{condition=\"" + key + "\"}")
                         .toArray(String[]::new));
+    }
+
+    /** The listed ones have no step that is safe without the incident's evidence, so their alerts only refer to {@code explain}. */
+    @Test
+    void noFurtherConditionLacksAStep() {
+        Set<String> lacking = new TreeSet<>();
+        Scope.builtIn().byCondition().forEach((condition, users) -> {
+            if (users.stream().anyMatch(rules -> CauseGuide.firstStep(rules.plan(), condition) == null)) {
+                lacking.add(condition);
+            }
+        });
+
+        assertThat(lacking).isSubsetOf("""
+                apply-stalled attestation-expiring client-check-failing commits-failing compaction-blocked compaction-failing
+                compaction-slow connections-failing corruption-alarm crash-loop database-full database-quota-low database-write-failed
+                flushes-failing history-lost lead-change-stuck node-deregistered object-storage-failing own-cluster postgres-stopped
+                primary-elections-failing proxy-requests-failing replica-data-gap replica-receipts-stale replica-writes-failing
+                revision-diverged sync-behind uploads-conflicting""".split("\\s"));
     }
 
     @Test
