@@ -21,7 +21,8 @@ final class ErrorLocation {
         ConfigProblem first = invalid.problems().get(0);
         Set<String> known = ConfigSchema.keys();
         String key = Stream.of(first.key().split("\\."))
-                .takeWhile(part -> known.contains(part.replaceFirst("\\[\\d{1,5}]$", "").replace('_', '-')))
+                .takeWhile(part ->
+                        known.contains(part.replaceFirst("\\[\\d{1,5}]$", "").replace('_', '-')))
                 .collect(Collectors.joining("."));
         return first.file() + (first.line() > 0 ? ":" + first.line() : "") + (key.isEmpty() ? "" : ", " + key);
     }

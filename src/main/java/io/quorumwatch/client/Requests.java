@@ -1,6 +1,5 @@
 package io.quorumwatch.client;
 
-import java.util.function.BiFunction;
 import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.ListenAddress;
 import io.vertx.core.Future;
@@ -13,6 +12,7 @@ import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 

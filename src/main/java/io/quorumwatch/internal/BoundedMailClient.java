@@ -1,8 +1,5 @@
 package io.quorumwatch.internal;
 
-import java.lang.reflect.Method;
-import java.lang.reflect.InvocationHandler;
-import io.vertx.core.net.NetSocket;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -16,11 +13,14 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
 import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailConfig;
 import io.vertx.ext.mail.MailMessage;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -78,7 +78,8 @@ public final class BoundedMailClient {
 
     /** Call it once. When the future completes, the connection is being closed, so a late mail cannot overtake a newer one. */
     public Future<Void> send(MailConfig config, MailMessage message, Connector connector) {
-        MailClient client = MailClient.create(intercept(VertxInternal.class, vertx, created -> observe(created, connector)), config);
+        MailClient client = MailClient.create(
+                intercept(VertxInternal.class, vertx, created -> observe(created, connector)), config);
         var unused = client.sendMail(message).onComplete(accepted -> result.tryComplete(), result::tryFail);
         var unusedEnd = result.future().onComplete(ended -> sent.tryComplete());
 
@@ -124,7 +125,9 @@ public final class BoundedMailClient {
         }
         return proxy(
                 NetClient.class,
-                (proxy, method, args) -> method.getName().equals("connect") && args[0] instanceof Integer port && args[1] instanceof String host
+                (proxy, method, args) -> method.getName().equals("connect")
+                                && args[0] instanceof Integer port
+                                && args[1] instanceof String host
                         ? connector.connect(client, port, host).map(this::limit)
                         : invoke(method, client, args));
     }

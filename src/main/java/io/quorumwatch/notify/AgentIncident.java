@@ -174,7 +174,9 @@ final class AgentIncident {
 
     void failedReload(@Nullable String location, Instant now) {
         reloadFailedSince = Instants.since(reloadFailedSince, location != null, now);
-        if (location != null && reloadFailedSince != null && !now.isBefore(reloadFailedSince.plus(RELOAD_PENDING_PERIOD))) {
+        if (location != null
+                && reloadFailedSince != null
+                && !now.isBefore(reloadFailedSince.plus(RELOAD_PENDING_PERIOD))) {
             fails(Condition.CONFIG_RELOAD_FAILED.key(), agent, Severity.WARNING, "see " + location, now);
         }
     }

@@ -1,12 +1,9 @@
 package io.quorumwatch.notify;
 
-import io.vertx.core.net.SocketAddress;
-import io.vertx.core.net.ProxyOptions;
-import io.vertx.core.http.HttpClientConnection;
-import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.client.AccessFiles;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
+import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.client.Requests;
 import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.HeartbeatConfig;
@@ -23,12 +20,15 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
+import io.vertx.core.net.SocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -225,8 +225,11 @@ final class ReceiverClient implements Transport, AutoCloseable {
                 address -> requests.connect(
                         endpoint,
                         tunnel == null
-                                ? new RequestOptions(options).setServer(SocketAddress.inetSocketAddress(server.port(), address.getHostAddress()))
-                                : new RequestOptions(options).setProxyOptions(new ProxyOptions(tunnel).setHost(address.getHostAddress()))),
+                                ? new RequestOptions(options)
+                                        .setServer(SocketAddress.inetSocketAddress(
+                                                server.port(), address.getHostAddress()))
+                                : new RequestOptions(options)
+                                        .setProxyOptions(new ProxyOptions(tunnel).setHost(address.getHostAddress()))),
                 HttpClientConnection::close);
     }
 

@@ -1,12 +1,8 @@
 package io.quorumwatch.notify;
 
-import java.net.UnknownHostException;
-import java.net.InetSocketAddress;
-import java.net.InetAddress;
-import io.vertx.core.net.SocketAddress;
-import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.TlsMode;
 import io.quorumwatch.internal.BoundedMailClient;
@@ -21,10 +17,14 @@ import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.mail.LoginOption;
 import io.vertx.ext.mail.MailConfig;
 import io.vertx.ext.mail.MailMessage;
 import io.vertx.ext.mail.StartTLSOptions;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -78,7 +78,8 @@ final class SmtpClient {
         return tls(destination)
                 .compose(tls -> spares.lendTo(() -> {
                     BoundedMailClient client = new BoundedMailClient(vertx, timeout, CONFIRMATION_TIMEOUT, onAdmitted);
-                    return client.send(config(destination, tls), new MailMessage(PrivateJson.object(mail)), this::connect)
+                    return client.send(
+                                    config(destination, tls), new MailMessage(PrivateJson.object(mail)), this::connect)
                             .andThen(ended -> reached.set(client.stage()));
                 }))
                 .recover(failure -> {
@@ -90,13 +91,17 @@ final class SmtpClient {
 
     private Future<NetSocket> connect(NetClient client, int port, String host) {
         return addresses.firstToOpen(
-                host, client.connect(port, host), address -> client.connect(named(host, address, port)), NetSocket::close);
+                host,
+                client.connect(port, host),
+                address -> client.connect(named(host, address, port)),
+                NetSocket::close);
     }
 
     /** TLS verifies the name that the address carries. */
     private static SocketAddress named(String host, InetAddress address, int port) {
         try {
-            return SocketAddress.inetSocketAddress(new InetSocketAddress(InetAddress.getByAddress(host, address.getAddress()), port));
+            return SocketAddress.inetSocketAddress(
+                    new InetSocketAddress(InetAddress.getByAddress(host, address.getAddress()), port));
         } catch (UnknownHostException impossible) {
             throw new IllegalStateException("an address has an invalid length", impossible);
         }
@@ -133,7 +138,8 @@ final class SmtpClient {
                 .compose(tls -> spares.lendTo(() -> addresses.firstToOpen(
                         email.host(),
                         probes.connect(options.setSslOptions(tls)),
-                        address -> probes.connect(new ConnectOptions(options).setRemoteAddress(named(email.host(), address, email.port()))),
+                        address -> probes.connect(new ConnectOptions(options)
+                                .setRemoteAddress(named(email.host(), address, email.port()))),
                         NetSocket::close)))
                 .compose(socket -> greeting(socket).andThen(greeted -> {
                     var unused = socket.write("QUIT\r\n")

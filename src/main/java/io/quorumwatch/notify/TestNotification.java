@@ -137,7 +137,11 @@ public final class TestNotification {
             List<Future<Result>> results = new ArrayList<>();
             ReceiverNames.of(settings).forEach((receiver, name) -> {
                 if (reaches(receiver, settings)) {
-                    results.add(result(receiver, name, receiver.integration().confirmsDelivery(), sendTo(client, receiver, alert.withShared(settings.labels()))));
+                    results.add(result(
+                            receiver,
+                            name,
+                            receiver.integration().confirmsDelivery(),
+                            sendTo(client, receiver, alert.withShared(settings.labels()))));
                 }
             });
             HeartbeatConfig heartbeat = settings.heartbeat();

@@ -23,15 +23,18 @@ class ErrorLocationTest {
             profile: "s3cr3t                        | :2
             """)
     void namesTheLineAndOnlyAKnownKey(String keys, String location, @TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("a.yaml"), "clusters:\n- {name: kv, members: ['m:1'], " + keys + "}");
+        Path file = Files.writeString(
+                directory.resolve("a.yaml"), "clusters:\n- {name: kv, members: ['m:1'], " + keys + "}");
 
-        InvalidConfigException error = catchThrowableOfType(InvalidConfigException.class, () -> Agents.loadConfig(file));
+        InvalidConfigException error =
+                catchThrowableOfType(InvalidConfigException.class, () -> Agents.loadConfig(file));
 
         assertThat(ErrorLocation.of(file, error)).isEqualTo(file + location);
     }
 
     @Test
     void namesOnlyTheFileForAnyOtherError() {
-        assertThat(ErrorLocation.of(Path.of("a.yaml"), new IllegalStateException("s3cr3t"))).isEqualTo("a.yaml");
+        assertThat(ErrorLocation.of(Path.of("a.yaml"), new IllegalStateException("s3cr3t")))
+                .isEqualTo("a.yaml");
     }
 }

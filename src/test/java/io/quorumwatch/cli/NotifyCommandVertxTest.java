@@ -219,7 +219,10 @@ class NotifyCommandVertxTest {
         Ended ended = run("notify test --cluster kv --severity page", receivers);
 
         assertThat(ended.code()).isZero();
-        assertThat(ended.outLines()).hasSize(4).allMatch(line -> line.startsWith("pagerduty") ? line.contains("check that it arrived") : line.endsWith(" ok"));
+        assertThat(ended.outLines())
+                .hasSize(4)
+                .allMatch(line ->
+                        line.startsWith("pagerduty") ? line.contains("check that it arrived") : line.endsWith(" ok"));
         assertThat(mock.requests())
                 .filteredOn(request -> request.body().contains("storage"))
                 .extracting(MockReceiver.Request::uri)

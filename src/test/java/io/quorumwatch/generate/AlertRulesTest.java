@@ -1,15 +1,13 @@
 package io.quorumwatch.generate;
 
-import java.util.TreeSet;
-import java.util.Set;
-import io.quorumwatch.incident.diagnosis.CauseGuide;
-import java.util.ArrayList;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.incident.diagnosis.CauseGuide;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 

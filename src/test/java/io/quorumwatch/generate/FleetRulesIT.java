@@ -1,7 +1,5 @@
 package io.quorumwatch.generate;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.testing.Waiting;
@@ -15,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Evaluates the generated rules and panels with promtool, on synthetic series of two agents. {@link FleetScenario} has the notation. */
 class FleetRulesIT {
@@ -61,20 +61,31 @@ class FleetRulesIT {
         "'1 stale', '1x9', '_ _ 0x9', ''",
         "'1 stale', '1 stale', '_', QuorumwatchAgentAbsent"
     })
-    void aClusterPagesOnceWhenItsLastAgentIsGone(String first, String second, String takeover, String page) throws IOException {
-        String cluster = "quorumwatch_component_status{job='agents', instance='%s', watched='kv', component='service', status='not_ready'}";
+    void aClusterPagesOnceWhenItsLastAgentIsGone(String first, String second, String takeover, String page)
+            throws IOException {
+        String cluster =
+                "quorumwatch_component_status{job='agents', instance='%s', watched='kv', component='service', status='not_ready'}";
         List<Fields> series = Map.of(
-                        "quorumwatch_info{job='agents', instance='a0'}", first,
-                        "quorumwatch_info{job='agents', instance='a1'}", second,
-                        cluster.formatted("a0"), "0 stale",
-                        cluster.formatted("a1"), takeover)
-                .entrySet().stream()
+                        "quorumwatch_info{job='agents', instance='a0'}",
+                        first,
+                        "quorumwatch_info{job='agents', instance='a1'}",
+                        second,
+                        cluster.formatted("a0"),
+                        "0 stale",
+                        cluster.formatted("a1"),
+                        takeover)
+                .entrySet()
+                .stream()
                 .map(each -> new Fields().and("series", each.getKey()).and("values", each.getValue()))
                 .toList();
         Fields expected = new Fields()
                 .and("expr", "count by (alertname) (ALERTS{alertstate='firing', severity='page'})")
                 .and("eval_time", "300s")
-                .and("exp_samples", page.isEmpty() ? List.of() : List.of(Map.of("labels", "{alertname='" + page + "'}", "value", 1)));
+                .and(
+                        "exp_samples",
+                        page.isEmpty()
+                                ? List.of()
+                                : List.of(Map.of("labels", "{alertname='" + page + "'}", "value", 1)));
 
         evaluate(series, List.of(expected));
     }
@@ -133,10 +144,8 @@ class FleetRulesIT {
 
     private void evaluate(List<Fields> series, List<Fields> expectations) throws IOException {
         String step = FleetScenario.STEP_SECONDS + "s";
-        Fields test = new Fields()
-                .and("interval", step)
-                .and("input_series", series)
-                .and("promql_expr_test", expectations);
+        Fields test =
+                new Fields().and("interval", step).and("input_series", series).and("promql_expr_test", expectations);
         Files.writeString(directory.resolve("rules.yaml"), AlertRules.yaml(Scope.builtIn(), null));
         Files.writeString(
                 directory.resolve("tests.json"),

@@ -124,7 +124,8 @@ class AgentAlertsTest {
 
         world.agent().failedReload = "a.yaml:3, clusters[0].profile";
         world.advance(70);
-        assertThat(world.slack.last().json().encode()).contains("reload failed", "a.yaml:3, clusters[0].profile", "quorumwatch check");
+        assertThat(world.slack.last().json().encode())
+                .contains("reload failed", "a.yaml:3, clusters[0].profile", "quorumwatch check");
 
         world.agent().failedReload = null;
         world.advance(40);

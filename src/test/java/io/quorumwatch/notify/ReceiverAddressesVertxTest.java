@@ -1,8 +1,5 @@
 package io.quorumwatch.notify;
 
-import java.util.stream.Stream;
-import io.vertx.core.buffer.Buffer;
-import java.net.UnknownHostException;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +9,7 @@ import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.internal.time.SystemClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.NetServerOptions;
 import io.vertx.core.net.NetSocket;
@@ -19,11 +17,13 @@ import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.core.net.ServerSSLOptions;
 import io.vertx.core.parsetools.RecordParser;
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,8 @@ class ReceiverAddressesVertxTest {
         VertxInternals.decorateLookups(vertx, original -> host -> {
             lookups.add(host);
             try {
-                return Future.succeededFuture(List.of(InetAddress.getByAddress(host, first), InetAddress.getByAddress(host, second)));
+                return Future.succeededFuture(
+                        List.of(InetAddress.getByAddress(host, first), InetAddress.getByAddress(host, second)));
             } catch (UnknownHostException e) {
                 return Future.failedFuture(e);
             }
@@ -74,7 +75,8 @@ class ReceiverAddressesVertxTest {
             await(vertx.createNetServer().connectHandler(NetSocket::pause).listen(port, "127.0.0.2"));
         }
 
-        assertThat(errors("heartbeat: {url: 'https://member.test:" + port + "/', " + TRUST + "}")).isEmpty();
+        assertThat(errors("heartbeat: {url: 'https://member.test:" + port + "/', " + TRUST + "}"))
+                .isEmpty();
         assertThat(received).containsExactly("member.test:" + port);
     }
 
@@ -82,7 +84,8 @@ class ReceiverAddressesVertxTest {
     void withAProxyOnlyItsNameIsResolved() throws Exception {
         int port = webServer(new HttpServerOptions());
 
-        assertThat(errors("slack: {url: 'http://member.test/', proxy-url: 'http://proxy.test:" + port + "'}")).isEmpty();
+        assertThat(errors("slack: {url: 'http://member.test/', proxy-url: 'http://proxy.test:" + port + "'}"))
+                .isEmpty();
         assertThat(received).containsExactly("member.test");
         assertThat(lookups).containsOnly("proxy.test");
     }
@@ -90,9 +93,14 @@ class ReceiverAddressesVertxTest {
     @ParameterizedTest
     @ValueSource(strings = {"starttls", "implicit"})
     void aMailServerIsVerifiedByItsName(String mode) throws Exception {
-        NetServerOptions options = new NetServerOptions().setSsl(mode.equals("implicit")).setKeyCertOptions(CERTIFICATE);
-        int port = await(vertx.createNetServer(options).connectHandler(this::speakSmtp).listen(0, "127.0.0.1")).actualPort();
-        String settings = "email: {smtp: '%s:" + port + "', from: a@example.org, to: b@example.org, tls-mode: " + mode + ", " + TRUST + "}";
+        NetServerOptions options =
+                new NetServerOptions().setSsl(mode.equals("implicit")).setKeyCertOptions(CERTIFICATE);
+        int port = await(vertx.createNetServer(options)
+                        .connectHandler(this::speakSmtp)
+                        .listen(0, "127.0.0.1"))
+                .actualPort();
+        String settings = "email: {smtp: '%s:" + port + "', from: a@example.org, to: b@example.org, tls-mode: " + mode
+                + ", " + TRUST + "}";
 
         assertThat(errors(settings.formatted("other.test"))).hasSize(1);
         assertThat(errors(settings.formatted("member.test"))).isEmpty();
@@ -120,8 +128,12 @@ class ReceiverAddressesVertxTest {
                 received.add("mail");
             }
             var unused = command.equals("STARTTLS")
-                    ? socket.upgradeToSsl(new ServerSSLOptions().setKeyCertOptions(CERTIFICATE), Buffer.buffer("220 go\r\n"))
-                    : socket.write(command.equals("DATA") ? "354 go\r\n" : command.startsWith("EHLO") ? "250-mock\r\n250 STARTTLS\r\n" : "250 ok\r\n");
+                    ? socket.upgradeToSsl(
+                            new ServerSSLOptions().setKeyCertOptions(CERTIFICATE), Buffer.buffer("220 go\r\n"))
+                    : socket.write(
+                            command.equals("DATA")
+                                    ? "354 go\r\n"
+                                    : command.startsWith("EHLO") ? "250-mock\r\n250 STARTTLS\r\n" : "250 ok\r\n");
         }));
         var unused = socket.write("220 mock\r\n");
     }
@@ -130,7 +142,8 @@ class ReceiverAddressesVertxTest {
         Path file = Files.writeString(
                 directory.resolve("agent.yaml"),
                 "notify: {" + receiver + "}\nclusters: [{name: kv, profile: etcd, members: ['127.0.0.1:1']}]");
-        return await(new TestNotification("a", Severity.INFO, null, new SystemClock()).send(vertx, Agents.loadConfig(file).notification()))
+        return await(new TestNotification("a", Severity.INFO, null, new SystemClock())
+                        .send(vertx, Agents.loadConfig(file).notification()))
                 .stream()
                 .flatMap(result -> Stream.ofNullable(result.error()))
                 .toList();

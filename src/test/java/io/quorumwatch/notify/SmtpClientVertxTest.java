@@ -1,6 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.vertx.core.net.NetClient;
 import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
 import io.vertx.ext.mail.MailConfig;
@@ -160,7 +160,10 @@ class SmtpClientVertxTest {
 
         DeliveryFailure failure = await(OnLoop.ask(vertx, () -> {
             BoundedMailClient client = new BoundedMailClient(vertx, Duration.ofDays(1), brief, () -> {});
-            return client.send(config, new MailMessage("a@example.org", "b@example.org", "subject", "text"), NetClient::connect)
+            return client.send(
+                            config,
+                            new MailMessage("a@example.org", "b@example.org", "subject", "text"),
+                            NetClient::connect)
                     .transform(ended ->
                             Future.succeededFuture(SmtpFailures.classify(ended.cause(), client.stage(), brief)));
         }));

@@ -1,7 +1,7 @@
 package io.quorumwatch.catalogue.runbook;
 
-import java.util.regex.Pattern;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -81,7 +81,9 @@ public record Remedy(
     /** Only the text can tell for a user's remedy that declares nothing. */
     public boolean mayRestart() {
         return restarts == Restarts.UNDECLARED
-                ? Pattern.compile("(?i)\\b(restart|stop|kill|reboot)").matcher(template).find()
+                ? Pattern.compile("(?i)\\b(restart|stop|kill|reboot)")
+                        .matcher(template)
+                        .find()
                 : restarts != Restarts.NONE;
     }
 }

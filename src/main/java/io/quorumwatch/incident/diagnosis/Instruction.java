@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * @param mayRestart the members that it may restart without declaring so
  * @param suggestsRestart whether its text asks for such a restart. Otherwise they only get a caution
  */
-record Instruction(String text, List<Action> actions, List<String> mayRestart, boolean suggestsRestart, boolean destructive) {
+record Instruction(
+        String text, List<Action> actions, List<String> mayRestart, boolean suggestsRestart, boolean destructive) {
 
     static final Instruction NONE = of("");
 

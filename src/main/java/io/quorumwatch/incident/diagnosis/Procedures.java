@@ -1,6 +1,5 @@
 package io.quorumwatch.incident.diagnosis;
 
-import java.util.stream.Stream;
 import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Prose;
@@ -29,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes the procedures of one evaluation from the runbook. None orders a restart that restart advice refuses. */
 public final class Procedures {
@@ -141,7 +141,8 @@ public final class Procedures {
                 .flatMap(action -> action.members().stream())
                 .flatMap(member -> approvals.startPause(member).stream())
                 .findFirst()
-                .map(text -> Instruction.join(List.of(new Instruction(text, List.of(pause), List.of(), false, false), step)))
+                .map(text ->
+                        Instruction.join(List.of(new Instruction(text, List.of(pause), List.of(), false, false), step)))
                 .orElse(step);
     }
 
@@ -311,7 +312,9 @@ public final class Procedures {
     private boolean isDisruptive(Instruction whole) {
         return whole.destructive()
                 || whole.fences()
-                || Stream.concat(whole.restarts().stream(), whole.suggestsRestart() ? whole.mayRestart().stream() : Stream.empty())
+                || Stream.concat(
+                                whole.restarts().stream(),
+                                whole.suggestsRestart() ? whole.mayRestart().stream() : Stream.empty())
                         .anyMatch(member -> file.state().serving(member, now).serves());
     }
 

@@ -36,7 +36,8 @@ record StepActions(CaseFile file, Step step, String member, Instant now) {
         List<String> possible = remedy.restarts() == Restarts.UNDECLARED
                 ? Stream.concat(Stream.of(member), namedIn(text)).toList()
                 : List.of();
-        return new Instruction(text, actions, possible, !possible.isEmpty() && remedy.mayRestart(), remedy.destructive());
+        return new Instruction(
+                text, actions, possible, !possible.isEmpty() && remedy.mayRestart(), remedy.destructive());
     }
 
     private Stream<Action> resolve(ActionSpec spec) {

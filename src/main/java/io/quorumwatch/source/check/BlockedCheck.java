@@ -42,7 +42,8 @@ final class BlockedCheck {
 
     /** Returns the least delay after this result. It grows with the fault, so the number of abandoned requests hardly does. */
     Duration delayAfter(@Nullable ClientCheck result, long nanos) {
-        boolean abandoned = result != null && result.outcome() == ClientCheck.Outcome.TIMED_OUT && result.fault() == null;
+        boolean abandoned =
+                result != null && result.outcome() == ClientCheck.Outcome.TIMED_OUT && result.fault() == null;
         if (!abandoned || position.isEmpty()) {
             blockedSinceNanos = null;
         } else if (blockedSinceNanos == null) {

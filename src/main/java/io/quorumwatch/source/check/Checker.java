@@ -101,7 +101,12 @@ public final class Checker {
                 shared.runs().forEndpoint(endpoint),
                 run -> run(run).map(result -> {
                     boolean timedOut = result != null && result.outcome() == Outcome.TIMED_OUT;
-                    return run.isOwnTimeout(timedOut) ? Runner.RETRY_DELAY : Collections.max(List.of(store(result), blocked.delayAfter(result, shared.runs().clock().nanos())));
+                    return run.isOwnTimeout(timedOut)
+                            ? Runner.RETRY_DELAY
+                            : Collections.max(List.of(
+                                    store(result),
+                                    blocked.delayAfter(
+                                            result, shared.runs().clock().nanos())));
                 }));
     }
 

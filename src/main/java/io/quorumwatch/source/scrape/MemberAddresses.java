@@ -1,11 +1,10 @@
 package io.quorumwatch.source.scrape;
 
-import java.net.InetAddress;
-import io.quorumwatch.client.HostAddresses;
 import io.netty.util.NetUtil;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.Failure;
+import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -13,6 +12,7 @@ import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnectOptions;
 import io.vertx.core.net.SocketAddress;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.EnumSet;
 import java.util.List;
@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 /**
  * Connects to a host by whichever of its addresses leads there, as browsers do: a client of Vert.x tries the first one alone. Of a host
@@ -141,5 +140,4 @@ final class MemberAddresses {
         }
         return connected;
     }
-
 }

@@ -31,18 +31,36 @@ class BlockedCheckTest {
         Duration hour = Duration.ofHours(1);
 
         assertThat(attemptsIn(hour, second -> second, null)).as("the log moves").isEqualTo(515);
-        assertThat(attemptsIn(hour, second -> Double.NaN, null)).as("there is no log").isEqualTo(515);
-        assertThat(attemptsIn(hour, second -> 7, Fault.FILTERED)).as("nothing was sent").isEqualTo(515);
+        assertThat(attemptsIn(hour, second -> Double.NaN, null))
+                .as("there is no log")
+                .isEqualTo(515);
+        assertThat(attemptsIn(hour, second -> 7, Fault.FILTERED))
+                .as("nothing was sent")
+                .isEqualTo(515);
     }
 
     /** Each attempt takes 5 s, and is usually repeated after 2 s. */
     private int attemptsIn(Duration fault, LongToDoubleFunction index, Fault cause) {
         ClientCheck timedOut = new ClientCheck(
-                ClientCheck.Kind.WRITE, ClientCheck.Outcome.TIMED_OUT, Instant.EPOCH, 5, "", cause, null, null, Map.of(), null);
+                ClientCheck.Kind.WRITE,
+                ClientCheck.Outcome.TIMED_OUT,
+                Instant.EPOCH,
+                5,
+                "",
+                cause,
+                null,
+                null,
+                Map.of(),
+                null);
         int attempts = 0;
         for (long second = 0; second < fault.toSeconds(); attempts++) {
             var unused = blocked.endsWith(reading(index.applyAsDouble(second)));
-            second += 5 + Math.max(2, blocked.delayAfter(timedOut, Duration.ofSeconds(second).toNanos()).toSeconds());
+            second += 5
+                    + Math.max(
+                            2,
+                            blocked.delayAfter(
+                                            timedOut, Duration.ofSeconds(second).toNanos())
+                                    .toSeconds());
         }
         return attempts;
     }
@@ -50,7 +68,23 @@ class BlockedCheckTest {
     private static MemberReading reading(double index) {
         Signals.Builder signals = new Signals.Builder();
         signals.set("commit-index", index);
-        return new MemberReading("c", "m", "member", Instant.EPOCH, Instant.EPOCH, null, false, false, signals.build(), Map.of(), "m",
-                null, null, null, null, MemberStatus.NONE, null);
+        return new MemberReading(
+                "c",
+                "m",
+                "member",
+                Instant.EPOCH,
+                Instant.EPOCH,
+                null,
+                false,
+                false,
+                signals.build(),
+                Map.of(),
+                "m",
+                null,
+                null,
+                null,
+                null,
+                MemberStatus.NONE,
+                null);
     }
 }
