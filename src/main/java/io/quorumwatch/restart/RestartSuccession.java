@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.StalledStandbys;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -134,7 +135,9 @@ record RestartSuccession(
 
     private Optional<Obstacle> checkRoles(ObservedMember leader) {
         if (!leader.equals(target)) {
-            return target.current(Signal.CAN_CONFIRM) == 0 ? Optional.empty() : checkCommits(List.of(leader));
+            boolean confirmsNothing = target.current(Signal.CAN_CONFIRM) == 0
+                    || StalledStandbys.blocking(state, leader, now).contains(target);
+            return confirmsNothing ? Optional.empty() : checkCommits(List.of(leader));
         }
         if (!remaining.isEmpty() && remaining.stream().noneMatch(member -> isProven(member, Signal.CAN_LEAD))) {
             return unknown(Signal.CAN_LEAD, remaining)

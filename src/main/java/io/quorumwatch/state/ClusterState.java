@@ -116,7 +116,7 @@ public final class ClusterState {
         sharedIds = before.sharedIds.with(member, members, membership, at);
         claimants = claimants(members, membership, sharedIds);
         ObservedMember leader = soleReachable(claimants, at);
-        LeaderHistory updated = before.history.with(member, leader, membership);
+        LeaderHistory updated = before.history.with(member, members, leader, membership);
         history = !updated.served() && leader != null && majorityJoined(members, membership, at)
                 ? updated.asServed()
                 : updated;
@@ -217,7 +217,7 @@ public final class ClusterState {
 
     /** Drops everything that has a timestamp. */
     ClusterState afterClockJump() {
-        return unscraped(plan, history, service.afterClockJump(), droppedVoters);
+        return unscraped(plan, history.afterClockJump(), service.afterClockJump(), droppedVoters);
     }
 
     public WatchPlan plan() {
@@ -451,8 +451,8 @@ public final class ClusterState {
         return history.term();
     }
 
-    Timelines timelines() {
-        return history.timelines();
+    WalHistory wal() {
+        return history.wal();
     }
 
     /** Whether the cluster has been seen with a leader and a majority. From then on it gets no start-up grace. */

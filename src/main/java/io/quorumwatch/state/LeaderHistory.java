@@ -1,5 +1,6 @@
 package io.quorumwatch.state;
 
+import java.util.List;
 import io.quorumwatch.bus.Signal;
 import java.util.HashMap;
 import java.util.Map;
@@ -23,11 +24,11 @@ record LeaderHistory(
         Map<String, Long> reported,
         long changes,
         boolean served,
-        Timelines timelines) {
+        WalHistory wal) {
 
-    static final LeaderHistory NONE = new LeaderHistory(null, Double.NaN, false, 0, Map.of(), 0, false, Timelines.NONE);
+    static final LeaderHistory NONE = new LeaderHistory(null, Double.NaN, false, 0, Map.of(), 0, false, WalHistory.NONE);
 
-    LeaderHistory with(ObservedMember scraped, @Nullable ObservedMember soleLeader, Membership membership) {
+    LeaderHistory with(ObservedMember scraped, List<ObservedMember> members, @Nullable ObservedMember soleLeader, Membership membership) {
         String current = soleLeader == null ? leader : soleLeader.name();
         boolean changed = leader != null
                 && !membership.duplicates().getOrDefault(leader, leader).equals(current)
@@ -51,11 +52,24 @@ record LeaderHistory(
                 nextReported,
                 Math.max(changes, highest),
                 served,
-                timelines.with(scraped, scraped.name().equals(current)));
+                wal.with(scraped, members, named(current, members)));
+    }
+
+    private static @Nullable ObservedMember named(@Nullable String name, List<ObservedMember> members) {
+        for (ObservedMember member : members) {
+            if (member.name().equals(name)) {
+                return member;
+            }
+        }
+        return null;
+    }
+
+    LeaderHistory afterClockJump() {
+        return new LeaderHistory(leader, term, replaced, observed, reported, changes, served, wal.afterClockJump());
     }
 
     LeaderHistory asServed() {
-        return new LeaderHistory(leader, term, replaced, observed, reported, changes, true, timelines);
+        return new LeaderHistory(leader, term, replaced, observed, reported, changes, true, wal);
     }
 
     /** Renaming the leader, or removing it from the configuration, is not a leader change. */
@@ -70,6 +84,6 @@ record LeaderHistory(
                 retained,
                 changes,
                 served,
-                timelines.retain(members));
+                wal.retain(members));
     }
 }

@@ -59,6 +59,10 @@ public final class StuckLeader {
     private static boolean isStuck(ClusterState cluster, ObservedMember leader) {
         MemberReading last = leader.lastSuccess();
         ServingHistory history = cluster.servingHistory(leader.name());
+        if (last != null
+                && !StalledStandbys.blocking(cluster, leader, last.answeredAt()).isEmpty()) {
+            return true;
+        }
         if (SelfReport.hasOverdueProposal(cluster.plan(), leader)) {
             return history.isAttached();
         }

@@ -45,12 +45,12 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
      * writes, and may still be promoted if it starts first.
      */
     public boolean hasOutdated(String member) {
-        return isLostLastPrimary(member) && cluster.timelines().isBehind(member);
+        return isLostLastPrimary(member) && cluster.wal().timelines().isBehind(member);
     }
 
     /** Whether the member was the last primary that the agent saw, but another has led since and is gone too. It may have followed that one. */
     public boolean hasSucceeded(String member) {
-        return isLostLastPrimary(member) && cluster.timelines().wasSucceeded(member);
+        return isLostLastPrimary(member) && cluster.wal().timelines().wasSucceeded(member);
     }
 
     private boolean isLostLastPrimary(String member) {

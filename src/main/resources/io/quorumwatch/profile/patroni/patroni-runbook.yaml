@@ -2,7 +2,10 @@
 
 restarts: none
 
-diagnoses: [io.quorumwatch.profile.patroni.TimelineDiagnosis, io.quorumwatch.profile.patroni.SuccessorDiagnosis]
+diagnoses:
+  - io.quorumwatch.profile.patroni.TimelineDiagnosis
+  - io.quorumwatch.profile.patroni.SuccessorDiagnosis
+  - io.quorumwatch.profile.patroni.StandbyDiagnosis
 
 symptoms:
   connectivity: {conditions: [replica-not-streaming]}
@@ -52,6 +55,17 @@ causes:
         `pre_promote` script hangs, repair what it waits for. Do not promote another node with pg_ctl.
       action: {inspect: log}
       then: {inspect: process}
+  sync-standby-stalled:
+    summary: A synchronous standby stays connected but receives no WAL, so every commit waits.
+    proof: The primary lists too few other synchronous standbys, and this one has stood still behind it for longer than loop_wait.
+    explains: [member-not-serving, no-serving-member, client-check-failing, member-lagging, quorum-margin, progress]
+    before: member-stopped
+    remedy:
+      brief: Check the disk of {member} on {host}, and its network path to the primary. If both work, restart {member}.
+      step: >-
+        Check the disk of {member} on {host} (`df`, `iostat -x 1 5`), and its network path to the primary. If both work, restart {member}.
+        Commits resume when it receives WAL again, or when another standby has taken its place.
+      action: [{inspect: [disk, network]}, {restart: member}]
   primary-unwatched:
     summary: The primary is not in the agent's configuration, so its writes are unchecked.
     when: [primary-unwatched]
@@ -338,6 +352,7 @@ headlines:
   dcs-unreachable.cluster: Patroni {cannot} reach its DCS
   replica-not-streaming: "{subjects} {is} not streaming from the primary"
   sync-standby-missing: commits {are} waiting for a synchronous standby
+  sync-standby-stalled: commits {are} waiting for {subjects}, whose replication has stalled
   postgres-state-unknown: Patroni {cannot} query PostgreSQL on {subjects}
   replay-stalled: "{subjects} {has} stopped replaying WAL"
   archive-failing: the primary {is} failing to archive WAL

@@ -42,7 +42,7 @@ checks:
     port: *port
     when: writable
     hint: write-check needs the role and the table quorumwatch, a line in pg_hba.conf and its basic-auth
-    blind-spot: a hung or full disk, a frozen synchronous standby or used-up connection slots can stop all writes unnoticed
+    blind-spot: a hung or full disk, or used-up connection slots, can stop all writes unnoticed
 
 limits:
   # In bytes: one WAL segment.
@@ -117,6 +117,24 @@ signals:
     - {request: status, field: /sync_standby}
     - {request: status, field: /quorum_standby, missing: 0}
   synchronous-count: [{request: config, field: /synchronous_node_count, missing: 1}]
+  # FIRST n waits for every standby that the primary lists as sync, and ANY n for n of those that it lists as quorum.
+  confirmations-awaited:
+    - {request: status, query: "length(replication[?sync_state == 'sync'] || `[]`)", zero-is-absent: true, by-one-member: true}
+    - request: status
+      query: >-
+        (contains(['quorum', 'Quorum', 'QUORUM'], to_string("$config".synchronous_mode || 'off')) || null) &&
+        min([to_number("$config".synchronous_node_count || `1`), length(replication[?sync_state == 'quorum'] || `[]`)])
+    - request: config
+      query: >-
+        `[1, 2, 3, 4, 5]`[?starts_with("$config".postgresql.parameters.synchronous_standby_names || '', join(' ', ['ANY', to_string(@)])) ||
+        starts_with("$config".postgresql.parameters.synchronous_standby_names || '', join(' ', ['any', to_string(@)]))] | [0]
+    - {request: status, query: "`1`"}
+  commits-locally:
+    - request: config
+      query: >-
+        contains(['local', 'Local', 'LOCAL', 'off', 'Off', 'OFF', 'false', 'False', 'FALSE', 'no', 'No', 'NO', '0'],
+        to_string(not_null(postgresql.parameters.synchronous_commit, 'on')))
+  loop-wait: [{request: config, field: /loop_wait, missing: 10}]
   watchdog-failed: [{request: status, field: /watchdog_failed, missing: 0}]
   # A query that yields null leaves the decision to the next source. A boolean tag overrides its priority.
   can-lead:
@@ -156,6 +174,8 @@ identity: [{request: status, field: /patroni/name}]
 attributes:
   cluster: [{request: status, field: /database_system_identifier}]
   lock-holder: [{request: cluster, query: "members[?role == 'leader'].name | [0]"}]
+  confirming-followers:
+    - {request: status, query: "join(',', replication[?sync_state == 'sync' || sync_state == 'quorum'].application_name || `[]`)"}
   # Without synchronous_mode, nothing changes synchronous_standby_names when a standby stops.
   awaited-followers:
     - request: config
@@ -213,7 +233,7 @@ conditions:
   catch-up-stuck: {description: "A replica is more than {raft-lag-entries} bytes behind, and is not catching up."}
   # postgres-stopped is more specific.
   member-booting: off
-  # No signal shows heartbeats, elections or waiting writes.
+  # No signal shows heartbeats or elections. Commits that wait for a stalled standby are an outage without a condition.
   member-hung: off
   election-fruitless: off
   commit-frozen: off

@@ -1,0 +1,42 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.catalogue.SignalNames;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What the WAL positions have shown, in a system whose leader lock is in an external store. Immutable. */
+record WalHistory(Timelines timelines, StandbyWaits standbys) {
+
+    static final WalHistory NONE = new WalHistory(Timelines.NONE, StandbyWaits.NONE);
+
+    /**
+     * Records a scrape.
+     *
+     * @param primary the most recent sole leader
+     */
+    WalHistory with(ObservedMember scraped, List<ObservedMember> members, @Nullable ObservedMember primary) {
+        if (!scraped.signals().has(SignalNames.LOCKED)) {
+            return this;
+        }
+        return new WalHistory(timelines.with(scraped, scraped.equals(primary)), standbys.with(scraped, primary));
+    }
+
+    WalHistory retain(Set<String> members) {
+        return new WalHistory(timelines.retain(members), standbys.retain(members));
+    }
+
+    /** Drops everything that has a timestamp. */
+    WalHistory afterClockJump() {
+        return new WalHistory(timelines, StandbyWaits.NONE);
+    }
+
+    /** Returns the entries of these members. */
+    static <V> Map<String, V> only(Set<String> members, Map<String, V> byMember) {
+        Map<String, V> retained = new HashMap<>(byMember);
+        retained.keySet().retainAll(members);
+        return retained;
+    }
+}
