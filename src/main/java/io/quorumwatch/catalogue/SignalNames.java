@@ -14,6 +14,12 @@ public final class SignalNames {
     /** Some member holds the leader lock in the external store. */
     public static final String LOCKED = "locked";
 
+    /** The member itself holds that lock. */
+    public static final String HOLDS_LOCK = "holds-lock";
+
+    /** The member has a replication connection to its source. */
+    public static final String STREAMING = "streaming";
+
     /** The member's manager runs, but cannot query its server. Only a check then shows whether that server runs. */
     public static final String STATE_UNKNOWN = "state-unknown";
 

@@ -1,6 +1,7 @@
 package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
@@ -224,6 +225,10 @@ final class IncidentFacts {
     /** What a message may still have to say once the condition has cleared. */
     private Stream<IncidentFact> ofVerdict(Verdict verdict) {
         List<String> subject = Stream.ofNullable(verdict.subject()).toList();
+        String outcome = verdict.text(Figures.OUTCOME);
+        if (outcome != null) {
+            return Stream.of(new IncidentFact(Kind.ENDED, subject, List.of(), null, outcome));
+        }
         boolean split = Split.isShownBy(verdict.condition(), state.plan())
                 && HealthPolicy.of(state.plan()).addsOutage(verdict);
         if (split || Condition.isLossOfData(verdict.condition())) {

@@ -280,6 +280,11 @@ public final class ObservedMember {
         return last == null ? null : last.identity();
     }
 
+    /** The id that all copies of the same data share, such as PostgreSQL's system identifier, if known. */
+    public @Nullable String dataId() {
+        return status().attributes().get("cluster");
+    }
+
     /** Whether each link was up at {@link #lastSuccess()}, by the peer's configured name or else its id. */
     public Map<String, Boolean> links() {
         MemberReading last = lastSuccess();

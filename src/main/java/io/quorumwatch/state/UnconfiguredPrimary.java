@@ -15,9 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
 
-    private static final String HOLDS_LOCK = "holds-lock";
-    private static final String STREAMING = "streaming";
-
     /** The attribute with the name of the lock's holder, from a node list that can be a minute old. */
     private static final String HOLDER = "lock-holder";
 
@@ -67,13 +64,13 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
     boolean isFollowedBy(ObservedMember member) {
         Signals signals = member.signals();
         return member.reachable(now)
-                && signals.isTrue(STREAMING)
+                && signals.isTrue(SignalNames.STREAMING)
                 && signals.isTrue(SignalNames.LOCKED)
                 && isOnNewTimeline(member)
                 && cluster.members().stream()
                         .filter(each -> each.reachable(now))
                         .map(ObservedMember::signals)
-                        .allMatch(each -> each.get(HOLDS_LOCK) == 0 && !each.isTrue(Signal.LEADS));
+                        .allMatch(each -> each.get(SignalNames.HOLDS_LOCK) == 0 && !each.isTrue(Signal.LEADS));
     }
 
     private List<ObservedMember> replicas() {

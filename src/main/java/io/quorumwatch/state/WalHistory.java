@@ -8,9 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the WAL positions have shown, in a system whose leader lock is in an external store. Immutable. */
-record WalHistory(Timelines timelines, StandbyWaits standbys) {
+record WalHistory(Timelines timelines, StandbyWaits standbys, Forks forks) {
 
-    static final WalHistory NONE = new WalHistory(Timelines.NONE, StandbyWaits.NONE);
+    static final WalHistory NONE = new WalHistory(Timelines.NONE, StandbyWaits.NONE, Forks.NONE);
 
     /**
      * Records a scrape.
@@ -21,16 +21,16 @@ record WalHistory(Timelines timelines, StandbyWaits standbys) {
         if (!scraped.signals().has(SignalNames.LOCKED)) {
             return this;
         }
-        return new WalHistory(timelines.with(scraped, scraped.equals(primary)), standbys.with(scraped, primary));
+        return new WalHistory(timelines.with(scraped, scraped.equals(primary)), standbys.with(scraped, primary), forks.with(scraped));
     }
 
     WalHistory retain(Set<String> members) {
-        return new WalHistory(timelines.retain(members), standbys.retain(members));
+        return new WalHistory(timelines.retain(members), standbys.retain(members), forks.retain(members));
     }
 
     /** Drops everything that has a timestamp. */
     WalHistory afterClockJump() {
-        return new WalHistory(timelines, StandbyWaits.NONE);
+        return new WalHistory(timelines, StandbyWaits.NONE, Forks.NONE);
     }
 
     /** Returns the entries of these members. */

@@ -93,7 +93,7 @@ final class ConditionDiagnosis implements Diagnosis {
     /** The condition with its start time and evidence. */
     static String describe(Verdict verdict) {
         Map<String, Object> evidence = new LinkedHashMap<>(verdict.evidence());
-        evidence.keySet().removeAll(Set.of("role", "says", Figures.STANDS_UNTIL, Figures.RECOVERING));
+        evidence.keySet().removeAll(Set.of("role", "says", Figures.STANDS_UNTIL, Figures.RECOVERING, Figures.OUTCOME));
         String message = verdict.text("says");
         return name(verdict) + " since " + Fact.time(verdict.since())
                 + (evidence.isEmpty() ? "" : " (" + Fact.inWords(evidence) + ")")

@@ -80,13 +80,13 @@ final class RequestParser {
     }
 
     private static JsonRequest.OncePerChange oncePerChange(ProfileNode node, List<String> inEveryScrape) {
-        node.allowOnly("request", "field", "within");
+        node.allowOnly("request", "field", "within", "after-rise");
         String request = node.get("request").text();
         if (!inEveryScrape.contains(request)) {
             throw node.get("request").invalid("the name of a request without every");
         }
         return new JsonRequest.OncePerChange(
-                request, JsonSelector.Pointer.parse(node.get("field")).pointer(), age(node.get("within")));
+                request, JsonSelector.Pointer.parse(node.get("field")).pointer(), age(node.get("within")), node.has("after-rise") ? JsonSelector.Pointer.parse(node.get("after-rise")).pointer() : null);
     }
 
     private static JsonRequest.Keep keep(ProfileNode node) {

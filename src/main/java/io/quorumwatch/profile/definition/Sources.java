@@ -191,7 +191,7 @@ record Sources(Layers layers, RequestParser requests) {
 
     Map<String, IdentityRule> attributes() {
         layers.all("attributes")
-                .forEach(section -> section.allowOnly("id", "address", "cluster", "awaited-followers", "confirming-followers", "lock-holder"));
+                .forEach(section -> section.allowOnly("id", "address", "cluster", "awaited-followers", "confirming-followers", "lock-holder", "timeline-forks"));
         Map<String, IdentityRule> attributes = new HashMap<>();
         layers.merged("attributes").forEach((name, places) -> attributes.put(name, identity(places.nonEmpty())));
         return attributes;

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** Permits one attempt of a background request for each change of a value that the member's scrapes show. */
 final class ChangeLimit {
 
+    /** What a rise announces may take the member a few changes to publish. */
+    private static final int ATTEMPTS_AFTER_RISE = 4;
+
     private final JsonRequest.OncePerChange rule;
 
     /** Null before the first successful scrape. */
@@ -17,20 +20,36 @@ final class ChangeLimit {
     private boolean changed;
     private long changedNanos;
 
+    /** The latest value of the field that must rise; {@code NaN} before the first. */
+    private double level = Double.NaN;
+
+    private int attemptsLeft;
+
     ChangeLimit(JsonRequest.OncePerChange rule) {
         this.rule = rule;
     }
 
     /** Takes the responses of a successful scrape. The first value is no change, because it may be old. */
     void observe(Map<String, JsonResponse> responses, long nanos) {
-        JsonNode current =
-                Objects.requireNonNull(responses.get(rule.request())).json().at(rule.field());
+        JsonNode response = Objects.requireNonNull(responses.get(rule.request())).json();
+        if (rule.afterRise() != null && response.at(rule.afterRise()).isNumber()) {
+            double reported = response.at(rule.afterRise()).doubleValue();
+            attemptsLeft = reported > level ? ATTEMPTS_AFTER_RISE : attemptsLeft;
+            level = reported;
+        }
+
+        JsonNode current = response.at(rule.field());
         // Without the field, the last result would otherwise be kept forever.
         if (current.isMissingNode() || (value != null && !value.equals(current))) {
             changed = true;
             changedNanos = nanos;
         }
         value = current;
+    }
+
+    /** Whether the request is not sent at all until its field rises. */
+    boolean awaitsRise() {
+        return rule.afterRise() != null && attemptsLeft == 0;
     }
 
     /** Whether the value has changed since the last attempt. */
@@ -48,5 +67,6 @@ final class ChangeLimit {
 
     void onAttempt() {
         changed = false;
+        attemptsLeft = Math.max(0, attemptsLeft - 1);
     }
 }

@@ -51,8 +51,13 @@ public record JsonRequest(
      *
      * @param request the name of the request whose response has the field; it is part of every scrape
      * @param within how long after the scrape that showed a change the request may be sent
+     * @param afterRise a number in the same response; unless null, the request is sent only a few times after each rise of it
      */
-    public record OncePerChange(String request, JsonPointer field, Duration within) {}
+    public record OncePerChange(
+            String request,
+            JsonPointer field,
+            Duration within,
+            @Nullable JsonPointer afterRise) {}
 
     public JsonRequest {
         statuses = Set.copyOf(statuses);

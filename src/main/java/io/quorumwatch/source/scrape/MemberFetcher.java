@@ -145,7 +145,7 @@ final class MemberFetcher {
         long startedNanos = shared.clock().nanos();
         List<Future<Reply>> awaited = new ArrayList<>(requests.size());
         for (Request request : requests) {
-            if (request.every == null || !started) {
+            if (request.every == null || (!started && !request.awaitsRise())) {
                 awaited.add(request.send(shared.cluster().scrapeTimeout(), extra));
             } else if (request.limit == null && request.isDue(request.every)) {
                 request.repeat(request.every, extra);
@@ -301,6 +301,10 @@ final class MemberFetcher {
             });
         }
 
+        boolean awaitsRise() {
+            return limit != null && limit.awaitsRise();
+        }
+
         boolean isDue(Duration interval) {
             Duration delay = unanswered ? Collections.min(List.of(interval, RETRY_DELAY)) : interval;
             // Scrapes do not start at exact intervals.
@@ -326,7 +330,7 @@ final class MemberFetcher {
                 limit.observe(scrape.responses(), now);
                 permitted = urgent ? limit.hasChanged() : limit.hasChangedRecently(now) && isDue(every);
             }
-            if (permitted || latest == null) {
+            if ((permitted || latest == null) && !awaitsRise()) {
                 repeat(every, scrape.extra());
             }
         }

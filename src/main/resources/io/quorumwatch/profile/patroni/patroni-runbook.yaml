@@ -66,6 +66,20 @@ causes:
         Check the disk of {member} on {host} (`df`, `iostat -x 1 5`), and its network path to the primary. If both work, restart {member}.
         Commits resume when it receives WAL again, or when another standby has taken its place.
       action: [{inspect: [disk, network]}, {restart: member}]
+  wal-left-behind:
+    summary: A failover left WAL behind, which may hold acknowledged writes.
+    when: [wal-left-behind]
+    before: member-stopped
+    remedy:
+      - if: [detail.rejoined=true]
+        step: Check in your applications which of their last writes before the failover are missing. {member} has rejoined without them.
+        action: {inspect: clients}
+      - brief: Copy the data directory of {member} on {host} before it rejoins, which discards that WAL.
+        step: >-
+          Copy the data directory of {member} on {host} before it rejoins, which discards that WAL. Then check in your applications which of
+          their last writes before the failover are missing.
+        action: {run: backup}
+        then: {inspect: clients}
   primary-unwatched:
     summary: The primary is not in the agent's configuration, so its writes are unchecked.
     when: [primary-unwatched]
@@ -353,6 +367,7 @@ headlines:
   replica-not-streaming: "{subjects} {is} not streaming from the primary"
   sync-standby-missing: commits {are} waiting for a synchronous standby
   sync-standby-stalled: commits {are} waiting for {subjects}, whose replication has stalled
+  wal-left-behind: the failover from {subjects} left at least {detail.bytes} bytes of WAL behind, which may hold acknowledged writes
   postgres-state-unknown: Patroni {cannot} query PostgreSQL on {subjects}
   replay-stalled: "{subjects} {has} stopped replaying WAL"
   archive-failing: the primary {is} failing to archive WAL

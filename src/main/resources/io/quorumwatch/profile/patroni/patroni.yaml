@@ -6,7 +6,7 @@ topology: external
 # Readiness: a primary is usable while it commits and a replica while it answers reads, with or without Patroni.
 capabilities: [read-replicas]
 terminology: {member: node, leader: primary, follower: replica, index: WAL position}
-java-rules: [io.quorumwatch.profile.patroni.UnwatchedPrimaryRules]
+java-rules: [io.quorumwatch.profile.patroni.UnwatchedPrimaryRules, io.quorumwatch.profile.patroni.DiscardedWalRules]
 
 version: {minimum: 3.0.4, request: status, field: /patroni/version}
 
@@ -18,6 +18,8 @@ requests:
   # The field changes every loop_wait. If that is 10 s, this `within` keeps the response to /cluster at most a minute old.
   cluster: {path: /cluster, every: 1m, once-per-change: &dcs-reached {request: status, field: /dcs_last_seen, within: 5s}}
   config: {path: /config, every: 5s, once-per-change: *dcs-reached}
+  # It can block too. A timeline's row appears a loop or two after the promotion.
+  history: {path: /history, every: 10s, once-per-change: {request: status, field: /dcs_last_seen, within: 5s, after-rise: /timeline}}
   lock: {path: /leader, statuses: [200, 503], every: 2s}
   # dcs_last_seen cannot show a stuck loop, because a request for /cluster refreshes it.
   liveness: {path: /liveness, statuses: [200, 503], every: 10s}
@@ -174,6 +176,7 @@ identity: [{request: status, field: /patroni/name}]
 attributes:
   cluster: [{request: status, field: /database_system_identifier}]
   lock-holder: [{request: cluster, query: "members[?role == 'leader'].name | [0]"}]
+  timeline-forks: [{request: history, query: "join(',', [-6:].join(':', [to_string(@[0]), to_string(@[1])]))"}]
   confirming-followers:
     - {request: status, query: "join(',', replication[?sync_state == 'sync' || sync_state == 'quorum'].application_name || `[]`)"}
   # Without synchronous_mode, nothing changes synchronous_standby_names when a standby stops.
@@ -237,7 +240,7 @@ conditions:
   member-hung: off
   election-fruitless: off
   commit-frozen: off
-  # An asynchronous failover discards the former primary's last WAL by design.
+  # An asynchronous failover discards the former primary's last WAL by design, so wal-left-behind only warns.
   history-rewritten: off
   history-diverging: off
 
@@ -289,6 +292,13 @@ rules:
     for: {warning: 65s, clear-after: 5s}
     summary: the primary is not in the agent's configuration, so its writes are unchecked
     description: Another node holds the leader lock, and replicas stream from it. The agent can neither check its writes nor see its faults.
+    blind-spot: none
+  wal-left-behind:
+    concern: leader
+    for: {warning: 0s, clear-after: 0s}
+    worsened-by-restart: none
+    summary: "a failover left WAL of {member} behind"
+    description: The former primary was seen beyond the position at which the new timeline forked. That WAL may hold acknowledged writes.
     blind-spot: none
   promotion-stuck:
     concern: leader

@@ -55,6 +55,7 @@ class ChangeLimitVertxTest {
     private volatile int healthStatus = 200;
     private volatile boolean strict;
     private volatile long lastSeen;
+    private volatile int timeline = 1;
 
     @Test
     void aHealthyNodeIsAskedOncePerChangeAndItsNodeListIsAtMostAMinuteOld() throws Exception {
@@ -104,6 +105,25 @@ class ChangeLimitVertxTest {
         time.run(LOOP_WAIT.plusSeconds(2));
         assertThat(latest().signals().has(Signal.CONFIRMATIONS_NEEDED)).isTrue();
         assertThat(latest().signals().get("advertised-port")).isEqualTo(1);
+    }
+
+    @Test
+    void theHistoryIsReadOnlyAfterTheTimelineHasRisenAndWhileTheDcsResponds() throws Exception {
+        start();
+        time.run(MINUTE);
+        failScrapes();
+        refresh();
+        assertThat(requests("/history")).isEmpty();
+
+        dcs = Dcs.HANGS;
+        time.run(LOOP_WAIT);
+        timeline = 2;
+        time.run(MINUTE);
+        assertThat(requests("/history")).isEmpty();
+
+        dcs = Dcs.RESPONDS;
+        time.run(MINUTE.multipliedBy(2));
+        assertThat(requests("/history")).hasSize(4);
     }
 
     @Test
@@ -213,7 +233,7 @@ class ChangeLimitVertxTest {
         }
         return path.equals(CONFIG)
                 ? "{'synchronous_mode': true, 'synchronous_mode_strict': " + strict + "}"
-                : "{'state': 'running', 'patroni': {'name': 'a'}"
+                : "{'state': 'running', 'patroni': {'name': 'a'}, 'timeline': " + timeline
                         + (reportsLastSeen ? ", 'dcs_last_seen': " + lastSeen : "") + "}";
     }
 
