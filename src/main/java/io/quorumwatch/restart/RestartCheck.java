@@ -18,7 +18,7 @@ import java.util.Optional;
 final class RestartCheck {
 
     private final RestartCase restart;
-    private final DcsHealth dcsHealth;
+    private final DcsChecks dcs;
     private final AdviceComposer composer;
     private final DataChecks data;
     private final QuorumChecks health;
@@ -33,8 +33,8 @@ final class RestartCheck {
 
     RestartCheck(RestartCase restart, DcsHealth dcsHealth) {
         this.restart = restart;
-        this.dcsHealth = dcsHealth;
         composer = new AdviceComposer(restart);
+        dcs = new DcsChecks(restart, composer, dcsHealth);
         data = new DataChecks(restart, composer);
         health = new QuorumChecks(restart, composer);
         state = restart.state();
@@ -109,7 +109,7 @@ final class RestartCheck {
                 .or(() -> checkDown(notBefore))
                 .or(() -> composer.refuse(Reason.STALE, restart.voters(voter -> isStale(voter, notBefore))))
                 .or(this::checkOnlyVoter)
-                .or(this::checkDcs)
+                .or(dcs::check)
                 .or(this::checkProfile)
                 .or(() -> checkLastServing(notBefore))
                 .or(this::checkRepair)
@@ -192,18 +192,6 @@ final class RestartCheck {
         boolean roleIsVoid = repairs.isNeededFor(RestartPolicy.Fault.CERTIFICATE_EXPIRED)
                 || repairs.isNeededFor(RestartPolicy.Fault.STALE_ELECTOR);
         return data.checkRefusals(policy.refusals().stream().filter(refusal -> refusal.anyMember() || !roleIsVoid));
-    }
-
-    /** A DCS that only rejects writes still renews leases, so the members themselves show no fault. */
-    private Optional<RestartAdvice> checkDcs() {
-        String dcs = policy.needsDcs(target.signals()) ? DcsHealth.nameIn(state.plan()) : null;
-        return Optional.ofNullable(dcs)
-                .map(dcsHealth::doubt)
-                .map(doubt -> composer.advice(
-                        Reason.PROFILE_CONSTRAINT,
-                        List.of(target.name()),
-                        "The DCS " + dcs + " is not known to serve (" + doubt + "), and without it, stopping "
-                                + target.name() + " can stop writes. Run `quorumwatch explain " + dcs + "`."));
     }
 
     private Optional<RestartAdvice> checkSuccession() {

@@ -123,6 +123,7 @@ public record ConfigWarning(String key, String reason, String text) {
      */
     static List<ConfigWarning> of(AgentConfig config, Instant now, long heapBytes) {
         List<ConfigWarning> warnings = new ArrayList<>(of(config, now));
+        config.clusters().forEach(cluster -> warnings.addAll(DcsWarning.of(cluster)));
         int members = config.memberCount();
         long room = HeapRoom.members(heapBytes);
         if (members > room) {

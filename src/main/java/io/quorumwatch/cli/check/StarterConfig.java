@@ -48,6 +48,13 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             #   alertmanagers: [{url: "http://127.0.0.1:9093", absence-grace: 3m}]
             """;
 
+    private static final String LOGIN_EXAMPLE = """
+            # Only that check shows a full or hung disk. It needs a line in pg_hba.conf, a role and a table:
+            #   CREATE ROLE NAME LOGIN PASSWORD '...';
+            #   CREATE TABLE quorumwatch (id int PRIMARY KEY, at timestamptz);
+            #   GRANT SELECT, INSERT, UPDATE ON quorumwatch TO NAME;
+            """;
+
     private static final String PARAMETERS_EXAMPLE = """
             # The alert for rounds without participants needs the logs. Add to each member:
             #   logs: {file: /var/log/MEMBER.log}
@@ -95,6 +102,10 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
                 header.append(
                         "# " + profile + " can fail writes unnoticed. To test them, add to the cluster: write-check: "
                                 + writeCheck(profile) + "\n");
+                header.append(needsLogin(profile) ? LOGIN_EXAMPLE : "");
+            }
+            if (DcsWarning.appliesTo(Profiles.load().profile(profile).catalogue())) {
+                header.append("# So that restart advice checks " + profile + "'s DCS, " + DcsWarning.REMEDY + "\n");
             }
             if (terms.parameters().containsKey("ticket-expiry")) {
                 header.append(PARAMETERS_EXAMPLE);
@@ -136,12 +147,14 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
                 found.stream().map(Member::listedName).filter(Objects::nonNull).toList());
     }
 
-    /** PostgreSQL does not accept the credentials of the scrapes. */
     static String writeCheck(String profile) {
-        boolean needsLogin =
-                Profiles.load().readerFor(ProfileDetector.cluster(profile, List.of())).requests().checks().stream()
-                        .anyMatch(check -> check.protocol() == Protocol.POSTGRES);
-        return needsLogin ? "{basic-auth: {username: NAME, password-file: FILE}}" : "true";
+        return needsLogin(profile) ? "{basic-auth: {username: NAME, password-file: FILE}}" : "true";
+    }
+
+    /** PostgreSQL does not accept the credentials of the scrapes. */
+    private static boolean needsLogin(String profile) {
+        return Profiles.load().readerFor(ProfileDetector.cluster(profile, List.of())).requests().checks().stream()
+                .anyMatch(check -> check.protocol() == Protocol.POSTGRES);
     }
 
     private Map<String, Object> settings(int grpcPort) {

@@ -10,6 +10,7 @@ import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.scrape.JsonResponse;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,9 @@ final class ResponsesJson {
                 json.putRawValue(
                         "json", new RawValue(Urls.scrubResponse(ASCII.writeValueAsString(response.json()), url)));
             }
+            if (response.sentAt() != null) {
+                json.put("at", response.sentAt().toEpochMilli());
+            }
             ProbeJson.writeFailure(json, response.failure());
         }
     }
@@ -43,7 +47,12 @@ final class ResponsesJson {
             responses.put(
                     entry.getKey(),
                     new JsonResponse(
-                            response.path("status").asInt(), response.path("json"), ProbeJson.failure(response)));
+                                    response.path("status").asInt(), response.path("json"), ProbeJson.failure(response))
+                            .withSentAt(
+                                    response.has("at")
+                                            ? Instant.ofEpochMilli(
+                                                    response.path("at").asLong())
+                                            : null));
         }
         return responses;
     }

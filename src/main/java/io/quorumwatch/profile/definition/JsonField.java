@@ -18,14 +18,16 @@ import java.util.Locale;
 public record JsonField(
         JsonSelector selector, double scale, Test test, List<String> constants, double threshold, double missing) {
 
-    /** Every test but {@link #VALUE} gives 1 or 0. */
+    /** Every test but {@link #VALUE} and {@link #SENT_AT} gives 1 or 0. */
     public enum Test implements Word {
         VALUE,
         PRESENT,
         EQUALS,
         NOT_EQUALS,
         ABOVE,
-        BELOW;
+        BELOW,
+        /** The field is the time at which the request was sent, in seconds since the epoch. */
+        SENT_AT;
 
         @Override
         public String word() {
@@ -48,7 +50,7 @@ public record JsonField(
             return test == Test.PRESENT ? 0 : missing;
         }
         return switch (test) {
-            case VALUE -> JsonValues.number(node) * scale;
+            case VALUE, SENT_AT -> JsonValues.number(node) * scale;
             case PRESENT ->
                 (node.isContainerNode() ? node.isEmpty() : node.asText().isEmpty()) ? 0 : 1;
             case EQUALS -> matches(node) ? 1 : 0;
@@ -77,7 +79,7 @@ public record JsonField(
         String text = (scale == 1 ? "" : " times " + plain(scale))
                 + switch (test) {
                     case VALUE -> "";
-                    case PRESENT -> " present";
+                    case PRESENT, SENT_AT -> " " + test.word();
                     case EQUALS, NOT_EQUALS -> " " + test.word() + " " + constants;
                     case ABOVE, BELOW -> " " + test.word() + " " + plain(threshold);
                 };

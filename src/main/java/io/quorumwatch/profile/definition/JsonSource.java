@@ -1,9 +1,13 @@
 package io.quorumwatch.profile.definition;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
 import com.fasterxml.jackson.databind.node.IntNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorumwatch.source.exposition.Labels;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.JsonResponse;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +71,15 @@ public record JsonSource(String request, boolean ofStatus, JsonField field, bool
             String id = JsonValues.text(runtime.read(field.selector(), response.json()));
             return id == null ? null : new Sample(name, Labels.of(List.of(ID, id)), 1, Sample.NO_TIMESTAMP);
         }
-        double value = field.read(ofStatus ? IntNode.valueOf(response.status()) : response.json(), runtime);
+        double value = field.read(document(response), runtime);
         return Double.isNaN(value) ? null : new Sample(name, Labels.NONE, value, Sample.NO_TIMESTAMP);
+    }
+
+    private JsonNode document(JsonResponse response) {
+        if (field.test() == JsonField.Test.SENT_AT) {
+            Instant sentAt = response.sentAt();
+            return sentAt == null ? MissingNode.getInstance() : DoubleNode.valueOf(sentAt.toEpochMilli() / 1e3);
+        }
+        return ofStatus ? IntNode.valueOf(response.status()) : response.json();
     }
 }

@@ -102,7 +102,9 @@ public record JsonSources(
         }
         Map<String, JsonResponse> result = new HashMap<>();
         responses.forEach((request, response) -> result.put(
-                request, new JsonResponse(response.status(), copy(response.json(), read), response.failure())));
+                request,
+                new JsonResponse(response.status(), copy(response.json(), read), response.failure())
+                        .withSentAt(response.sentAt())));
         return result;
     }
 

@@ -86,7 +86,12 @@ final class RequestParser {
             throw node.get("request").invalid("the name of a request without every");
         }
         return new JsonRequest.OncePerChange(
-                request, JsonSelector.Pointer.parse(node.get("field")).pointer(), age(node.get("within")), node.has("after-rise") ? JsonSelector.Pointer.parse(node.get("after-rise")).pointer() : null);
+                request,
+                JsonSelector.Pointer.parse(node.get("field")).pointer(),
+                age(node.get("within")),
+                node.has("after-rise")
+                        ? JsonSelector.Pointer.parse(node.get("after-rise")).pointer()
+                        : null);
     }
 
     private static JsonRequest.Keep keep(ProfileNode node) {
@@ -177,6 +182,9 @@ final class RequestParser {
                 .toList());
         if (entry.get("how").oneOf(List.of(How.VALUE, How.PRESENT), How.VALUE) == How.PRESENT) {
             tests.add(JsonField.Test.PRESENT);
+        }
+        if (entry.get("sent-at").flag()) {
+            tests.add(JsonField.Test.SENT_AT);
         }
         if (tests.size() > 1) {
             throw entry.invalid("more than one comparison", "one of equals, not-equals, above, below and how: present");

@@ -82,6 +82,7 @@ record Sources(Layers layers, RequestParser requests) {
                 "above",
                 "below",
                 "missing",
+                "sent-at",
                 "zero-is-absent",
                 "only-when-leading",
                 "by-one-member",
@@ -191,7 +192,15 @@ record Sources(Layers layers, RequestParser requests) {
 
     Map<String, IdentityRule> attributes() {
         layers.all("attributes")
-                .forEach(section -> section.allowOnly("id", "address", "cluster", "awaited-followers", "confirming-followers", "lock-holder", "timeline-forks"));
+                .forEach(section -> section.allowOnly(
+                        "id",
+                        "address",
+                        "cluster",
+                        "awaited-followers",
+                        "confirming-followers",
+                        "lock-holder",
+                        "timeline-forks",
+                        "published-position"));
         Map<String, IdentityRule> attributes = new HashMap<>();
         layers.merged("attributes").forEach((name, places) -> attributes.put(name, identity(places.nonEmpty())));
         return attributes;

@@ -31,7 +31,8 @@ final class ChangeLimit {
 
     /** Takes the responses of a successful scrape. The first value is no change, because it may be old. */
     void observe(Map<String, JsonResponse> responses, long nanos) {
-        JsonNode response = Objects.requireNonNull(responses.get(rule.request())).json();
+        JsonNode response =
+                Objects.requireNonNull(responses.get(rule.request())).json();
         if (rule.afterRise() != null && response.at(rule.afterRise()).isNumber()) {
             double reported = response.at(rule.afterRise()).doubleValue();
             attemptsLeft = reported > level ? ATTEMPTS_AFTER_RISE : attemptsLeft;
@@ -47,9 +48,9 @@ final class ChangeLimit {
         value = current;
     }
 
-    /** Whether the request is not sent at all until its field rises. */
-    boolean awaitsRise() {
-        return rule.afterRise() != null && attemptsLeft == 0;
+    /** Whether it has only a few attempts after each rise of a field. A start, a missing response or a refresh must not use them up. */
+    boolean followsRise() {
+        return rule.afterRise() != null;
     }
 
     /** Whether the value has changed since the last attempt. */
@@ -62,7 +63,9 @@ final class ChangeLimit {
      * long after the member has begun to block.
      */
     boolean hasChangedRecently(long nanos) {
-        return changed && Duration.ofNanos(nanos - changedNanos).compareTo(rule.within()) <= 0;
+        return changed
+                && (!followsRise() || attemptsLeft > 0)
+                && Duration.ofNanos(nanos - changedNanos).compareTo(rule.within()) <= 0;
     }
 
     void onAttempt() {

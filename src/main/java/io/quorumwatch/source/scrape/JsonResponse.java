@@ -14,6 +14,7 @@ import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.source.json.JsonLimits;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,14 @@ import org.jspecify.annotations.Nullable;
  * @param json a missing node if the request failed or the body is not JSON
  * @param failure why the response cannot be read; null if it can
  * @param explanation as {@link Look#explanation()}; without a failure, the limit that kept the body from being parsed
+ * @param sentAt when the request was sent; null unless it may be skipped, which makes the age of its response unpredictable
  */
 public record JsonResponse(
         int status,
         JsonNode json,
         @Nullable ScrapeFailure failure,
-        @Nullable String explanation) {
+        @Nullable String explanation,
+        @Nullable Instant sentAt) {
 
     private static final ObjectReader READER = new ObjectMapper(JsonFactory.builder()
                     .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
@@ -38,6 +41,10 @@ public record JsonResponse(
                     .build())
             .reader()
             .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+
+    public JsonResponse(int status, JsonNode json, @Nullable ScrapeFailure failure, @Nullable String explanation) {
+        this(status, json, failure, explanation, null);
+    }
 
     public JsonResponse(int status, JsonNode json, @Nullable ScrapeFailure failure) {
         this(status, json, failure, null);
@@ -56,6 +63,10 @@ public record JsonResponse(
 
     public static JsonResponse failed(int status, ScrapeFailure failure) {
         return new JsonResponse(status, MissingNode.getInstance(), failure);
+    }
+
+    public JsonResponse withSentAt(@Nullable Instant time) {
+        return new JsonResponse(status, json, failure, explanation, time);
     }
 
     /** Why the request failed, for people; null if it did not. */

@@ -145,7 +145,7 @@ final class MemberFetcher {
         long startedNanos = shared.clock().nanos();
         List<Future<Reply>> awaited = new ArrayList<>(requests.size());
         for (Request request : requests) {
-            if (request.every == null || (!started && !request.awaitsRise())) {
+            if (request.every == null || (!started && !request.followsRise())) {
                 awaited.add(request.send(shared.cluster().scrapeTimeout(), extra));
             } else if (request.limit == null && request.isDue(request.every)) {
                 request.repeat(request.every, extra);
@@ -188,7 +188,7 @@ final class MemberFetcher {
      */
     void refresh(boolean urgent) {
         urgentRefresh |= urgent;
-        requests.forEach(request -> request.outdated = true);
+        requests.forEach(request -> request.outdated = !request.followsRise());
     }
 
     void close() {
@@ -289,20 +289,21 @@ final class MemberFetcher {
         Future<Reply> send(Duration timeout, boolean extra) {
             outdated = false;
             sentNanos = shared.clock().nanos();
+            Instant sentAt = limit == null ? null : shared.clock().wall();
             if (limit != null) {
                 limit.onAttempt();
             }
             // An extra scrape retries after a close, which is also how a member gives up on a blocked request.
             return connection.fetch(timeout, extra && limit == null).map(fetched -> {
                 if (json != null) {
-                    store(fetched);
+                    store(fetched, sentAt);
                 }
                 return new Reply(this, fetched);
             });
         }
 
-        boolean awaitsRise() {
-            return limit != null && limit.awaitsRise();
+        boolean followsRise() {
+            return limit != null && limit.followsRise();
         }
 
         boolean isDue(Duration interval) {
@@ -328,9 +329,10 @@ final class MemberFetcher {
             if (limit != null) {
                 long now = shared.clock().nanos();
                 limit.observe(scrape.responses(), now);
-                permitted = urgent ? limit.hasChanged() : limit.hasChangedRecently(now) && isDue(every);
+                permitted =
+                        (urgent && !followsRise()) ? limit.hasChanged() : limit.hasChangedRecently(now) && isDue(every);
             }
-            if ((permitted || latest == null) && !awaitsRise()) {
+            if (permitted || (latest == null && !followsRise())) {
                 repeat(every, scrape.extra());
             }
         }
@@ -350,7 +352,7 @@ final class MemberFetcher {
             }
         }
 
-        private void store(Fetched fetched) {
+        private void store(Fetched fetched, @Nullable Instant sentAt) {
             int status = fetched.status();
             RequestFailure failure = fetched.failure();
             unanswered = status == 0;
@@ -359,6 +361,7 @@ final class MemberFetcher {
                     && (failure.kind() == Kind.TIMEOUT || failure.kind() == Kind.CLOSED || status >= SERVER_ERROR);
             latest = failure == null
                     ? JsonResponse.of(status, Objects.requireNonNullElse(fetched.body(), EMPTY))
+                            .withSentAt(sentAt)
                     : new JsonResponse(
                             status, MissingNode.getInstance(), failure.reason(), connection.explanation(fetched));
         }

@@ -101,6 +101,7 @@ signals:
   primary: *primary
   # A node publishes its timeline up to loop_wait after its promotion.
   lock-holder-timeline: [{request: cluster, query: "members[?role == 'leader'].timeline | [0]", by-one-member: true}]
+  listed-at: [{request: cluster, sent-at: true, by-one-member: true}]
   standby-leader: [{request: status, field: /role, equals: standby_leader}]
   loop-stuck: [{request: liveness, equals: 503}]
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
@@ -176,6 +177,8 @@ identity: [{request: status, field: /patroni/name}]
 attributes:
   cluster: [{request: status, field: /database_system_identifier}]
   lock-holder: [{request: cluster, query: "members[?role == 'leader'].name | [0]"}]
+  # From Patroni 4.1.
+  published-position: [{request: cluster, query: 'members[?name == "$status".patroni.name].lsn | [0]'}]
   timeline-forks: [{request: history, query: "join(',', [-6:].join(':', [to_string(@[0]), to_string(@[1])]))"}]
   confirming-followers:
     - {request: status, query: "join(',', replication[?sync_state == 'sync' || sync_state == 'quorum'].application_name || `[]`)"}

@@ -113,6 +113,16 @@ class InitSystemsVertxTest {
                 .contains("write-check: {basic-auth:");
     }
 
+    @Test
+    void theCommentsForPatroniSayWhatTheWriteCheckNeedsAndHowToNameTheDcs(Vertx vertx) throws Exception {
+        serve(vertx, "patroni");
+
+        assertThat(init(members.get(0).address()).outLines())
+                .filteredOn(line -> line.startsWith("#"))
+                .anyMatch(line -> line.contains("CREATE TABLE quorumwatch"))
+                .anyMatch(line -> line.contains("parameters: {dcs: NAME}"));
+    }
+
     @ParameterizedTest
     @CsvSource({"consul, 1", "patroni, 0"})
     void suggestsMemberListInACommentIfTheSystemHasOne(String system, int comments, Vertx vertx) throws Exception {
