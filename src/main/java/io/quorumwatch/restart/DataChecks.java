@@ -5,7 +5,7 @@ import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.DroppedVoters;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.UnconfiguredPrimary;
+import io.quorumwatch.state.OutdatedNodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +40,7 @@ final class DataChecks {
         return checkRefusals(policy.refusals().stream().filter(RestartPolicy.Refusal::protectsData))
                 .or(this::checkDropped)
                 .or(this::checkFence)
-                .or(this::checkOutdatedPrimary)
+                .or(this::checkOutdated)
                 .or(this::checkSharedId);
     }
 
@@ -60,9 +60,10 @@ final class DataChecks {
                 .map(fence -> composer.advice(Reason.DATA_AT_RISK, List.of(target.name()), text.fenced(fence)));
     }
 
-    private Optional<RestartAdvice> checkOutdatedPrimary() {
-        return new UnconfiguredPrimary(state, now).hasOutdated(target.name())
-                ? Optional.of(composer.advice(Reason.DATA_AT_RISK, List.of(target.name()), text.outdated()))
+    private Optional<RestartAdvice> checkOutdated() {
+        OutdatedNodes outdated = new OutdatedNodes(state, now);
+        return outdated.contains(target.name())
+                ? Optional.of(composer.advice(Reason.DATA_AT_RISK, List.of(target.name()), text.outdated(outdated)))
                 : Optional.empty();
     }
 

@@ -1,5 +1,7 @@
 package io.quorumwatch.restart;
 
+import java.util.stream.Stream;
+import io.quorumwatch.state.OutdatedNodes;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
@@ -149,10 +151,19 @@ final class RestartText {
                 + " This ends when it is listed again.");
     }
 
-    String outdated() {
-        return render(
-                target.name() + " lacks the writes of a later {term:leader}, and could be promoted if it starts first."
-                        + " This ends when there is a {term:leader} again.");
+    String outdated(OutdatedNodes nodes) {
+        String leader = render("{term:leader}");
+        List<String> better = Stream.concat(
+                        Stream.of("the last " + leader).filter(unused -> nodes.lostUnseenPrimary()),
+                        nodes.current().stream())
+                .toList();
+        String end = nodes.missedTimeline(target.name())
+                ? "there is a " + leader + " again"
+                : "a node runs that is further ahead and may be promoted";
+        return target.name() + " lacks later writes, and could be promoted without them. "
+                + (better.isEmpty() ? "" : "Start " + Prose.list(better) + " first. ")
+                + "This ends when " + end + ". If the nodes with those writes are gone for good, start "
+                + target.name() + " without approval, which loses them.";
     }
 
     String onlyScanned(List<String> behind) {

@@ -451,6 +451,17 @@ public final class ClusterState {
         return history.term();
     }
 
+    /** Whether the member claims to lead without the lock, although a later primary has replaced it. */
+    public boolean isReplacedLeader(String name) {
+        ObservedMember member = member(name);
+        return member != null && wal().lineage().isReplaced(member);
+    }
+
+    /** Whether a member has been seen as the only primary with this {@link ObservedMember#dataId()}. */
+    public boolean hasLedAlone(String dataId) {
+        return wal().lineage().identifiers().contains(dataId);
+    }
+
     WalHistory wal() {
         return history.wal();
     }

@@ -1,8 +1,8 @@
 package io.quorumwatch.state;
 
-import java.util.List;
 import io.quorumwatch.bus.Signal;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -26,10 +26,15 @@ record LeaderHistory(
         boolean served,
         WalHistory wal) {
 
-    static final LeaderHistory NONE = new LeaderHistory(null, Double.NaN, false, 0, Map.of(), 0, false, WalHistory.NONE);
+    static final LeaderHistory NONE =
+            new LeaderHistory(null, Double.NaN, false, 0, Map.of(), 0, false, WalHistory.NONE);
 
-    LeaderHistory with(ObservedMember scraped, List<ObservedMember> members, @Nullable ObservedMember soleLeader, Membership membership) {
-        String current = soleLeader == null ? leader : soleLeader.name();
+    LeaderHistory with(
+            ObservedMember scraped,
+            List<ObservedMember> members,
+            @Nullable ObservedMember soleLeader,
+            Membership membership) {
+        String current = soleLeader == null || wal.lineage().isReplaced(soleLeader) ? leader : soleLeader.name();
         boolean changed = leader != null
                 && !membership.duplicates().getOrDefault(leader, leader).equals(current)
                 && !leader.equals(current);
@@ -43,7 +48,9 @@ record LeaderHistory(
         long highest = Math.max(nextObserved, nextReported.getOrDefault(scraped.name(), 0L));
         boolean leads =
                 scraped.signals().isTrue(Signal.LEADS) && scraped.signals().has(Signal.TERM);
-        double nextTerm = scraped.up() && leads ? scraped.signals().get(Signal.TERM) : term;
+        double nextTerm = scraped.up() && leads && !wal.lineage().isReplaced(scraped)
+                ? scraped.signals().get(Signal.TERM)
+                : term;
         return new LeaderHistory(
                 current,
                 nextTerm,

@@ -37,29 +37,6 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
         return null;
     }
 
-    /**
-     * Whether the member was the last primary that the agent saw, and never followed a later one that is gone too. It then lacks that one's
-     * writes, and may still be promoted if it starts first.
-     */
-    public boolean hasOutdated(String member) {
-        return isLostLastPrimary(member) && cluster.wal().timelines().isBehind(member);
-    }
-
-    /** Whether the member was the last primary that the agent saw, but another has led since and is gone too. It may have followed that one. */
-    public boolean hasSucceeded(String member) {
-        return isLostLastPrimary(member) && cluster.wal().timelines().wasSucceeded(member);
-    }
-
-    private boolean isLostLastPrimary(String member) {
-        ObservedMember last = cluster.lastLeader();
-        return last != null
-                && last.name().equals(member)
-                && !last.reachable(now)
-                && cluster.members().stream()
-                        .noneMatch(each -> isFollowedBy(each)
-                                || (each.reachable(now) && each.signals().isTrue(Signal.LEADS)));
-    }
-
     /** Whether the member streams from a primary that is none of those that respond. */
     boolean isFollowedBy(ObservedMember member) {
         Signals signals = member.signals();

@@ -8,9 +8,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the WAL positions have shown, in a system whose leader lock is in an external store. Immutable. */
-record WalHistory(Timelines timelines, StandbyWaits standbys, Forks forks, PositionSamples samples) {
+record WalHistory(Lineage lineage, StandbyWaits standbys, Forks forks, PositionSamples samples) {
 
-    static final WalHistory NONE = new WalHistory(Timelines.NONE, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE);
+    static final WalHistory NONE = new WalHistory(Lineage.NONE, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE);
 
     /**
      * Records a scrape.
@@ -21,16 +21,21 @@ record WalHistory(Timelines timelines, StandbyWaits standbys, Forks forks, Posit
         if (!scraped.signals().has(SignalNames.LOCKED)) {
             return this;
         }
-        return new WalHistory(timelines.with(scraped, scraped.equals(primary)), standbys.with(scraped, primary), forks.with(scraped), samples.with(scraped));
+        return new WalHistory(
+                lineage.with(scraped, members),
+                standbys.with(scraped, primary),
+                forks.with(scraped),
+                samples.with(scraped));
     }
 
     WalHistory retain(Set<String> members) {
-        return new WalHistory(timelines.retain(members), standbys.retain(members), forks.retain(members), samples.retain(members));
+        return new WalHistory(
+                lineage.retain(members), standbys.retain(members), forks.retain(members), samples.retain(members));
     }
 
     /** Drops everything that has a timestamp. */
     WalHistory afterClockJump() {
-        return new WalHistory(timelines, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE);
+        return new WalHistory(lineage, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE);
     }
 
     /** Returns the entries of these members. */

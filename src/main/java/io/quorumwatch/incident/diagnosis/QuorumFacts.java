@@ -7,8 +7,8 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
+import io.quorumwatch.state.OutdatedNodes;
 import io.quorumwatch.state.Providers;
-import io.quorumwatch.state.UnconfiguredPrimary;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
 import io.quorumwatch.state.picture.Quorum;
@@ -16,15 +16,10 @@ import io.quorumwatch.state.picture.Voters;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 
 /** What it takes to restore the quorum or the service that stopped members have cost. */
 public final class QuorumFacts {
-
-    /** The remedy that replaces the start of a former primary which lacks the writes of a later one. */
-    public static final String OUTDATED_PRIMARY = "member-stopped.outdated";
-
-    /** The remedy for a former primary that has followed a later one, which the agent cannot see. */
-    public static final String SUCCEEDED_PRIMARY = "member-stopped.succeeded";
 
     static final String MEMBERS = "needed_members";
     static final String COUNT = "needed_count";
@@ -41,8 +36,9 @@ public final class QuorumFacts {
     /** Adds the detail {@code needed}, {@code all_needed} or {@code last_primary}, which names the members to start, if the step's member is among them. */
     static Step withNeededVoters(Step step, CaseFile file, Instant now) {
         String member = step.member();
-        if (member != null && new UnconfiguredPrimary(file.state(), now).hasOutdated(member)) {
-            return new Step(OUTDATED_PRIMARY, member, step.details());
+        Optional<Step> ordered = StartOrder.replace(step, file, now);
+        if (ordered.isPresent()) {
+            return ordered.get();
         }
         if (member == null || CrashDiagnosis.loops(file, member, now)) {
             return step;
@@ -67,9 +63,7 @@ public final class QuorumFacts {
                 && last != null
                 && stopped.contains(last)) {
             // Only the last primary is sure to have every write.
-            boolean succeeded = new UnconfiguredPrimary(file.state(), now).hasSucceeded(member);
-            Step first = succeeded ? new Step(SUCCEEDED_PRIMARY, member, step.details()) : step;
-            return member.equals(last) ? needing(first, "last_primary", 1, List.of(member), file) : step;
+            return member.equals(last) ? needing(step, "last_primary", 1, List.of(member), file) : step;
         }
 
         if (!quorum.applies() || voters.total() < 2 || (quorum.isHeld() && quorum.isShortByCount())) {
@@ -89,17 +83,17 @@ public final class QuorumFacts {
                 : step;
     }
 
-    /** Whether no step may simply start the member, because it is fenced or lacks the writes of a later primary. */
+    /** Whether no step may simply start the member, because it is fenced or is outdated. */
     static boolean mustStayStopped(MemberCase member, CaseFile file, Instant now) {
-        return member.isFenced() || new UnconfiguredPrimary(file.state(), now).hasOutdated(member.name());
+        return member.isFenced() || new OutdatedNodes(file.state(), now).contains(member.name());
     }
 
-    private static boolean isFenced(String name, CaseFile file) {
+    static boolean isFenced(String name, CaseFile file) {
         MemberCase member = file.member(name);
         return member != null && member.isFenced();
     }
 
-    private static Step needing(Step step, String detail, int count, List<String> stopped, CaseFile file) {
+    static Step needing(Step step, String detail, int count, List<String> stopped, CaseFile file) {
         return step.with(detail, choice(count, stopped))
                 .with(WITH_HOSTS, choice(count, withHosts(stopped, file)))
                 .with(MEMBERS, stopped)

@@ -10,8 +10,7 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.incident.diagnosis.QuorumFacts;
-import io.quorumwatch.state.UnconfiguredPrimary;
+import io.quorumwatch.incident.diagnosis.StartOrder;
 import io.quorumwatch.state.picture.Leadership;
 import java.time.Duration;
 import java.time.Instant;
@@ -74,11 +73,8 @@ public final class SuccessorDiagnosis implements Diagnosis {
     }
 
     private static Step stepFor(MemberCase primary, CaseFile file, Instant now) {
-        UnconfiguredPrimary unconfigured = new UnconfiguredPrimary(file.state(), now);
-        if (unconfigured.hasOutdated(primary.name())) {
-            return Step.of(QuorumFacts.OUTDATED_PRIMARY, primary);
-        }
-        return Step.of(unconfigured.hasSucceeded(primary.name()) ? QuorumFacts.SUCCEEDED_PRIMARY : CAUSE, primary);
+        Step step = Step.of(CAUSE, primary);
+        return StartOrder.replace(step, file, now).orElse(step);
     }
 
     private static Step withFailedWatchdogs(Step step, List<MemberCase> replicas) {

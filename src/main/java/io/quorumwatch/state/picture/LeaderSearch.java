@@ -44,7 +44,9 @@ record LeaderSearch(
             since = before.kind() == kind && before.since() != null ? before.since() : start(kind, started);
         }
         ObservedMember sole = state.soleLeader(now);
-        String last = sole != null ? sole.name() : before == null ? null : before.last();
+        String last = sole != null && !state.isReplacedLeader(sole.name())
+                ? sole.name()
+                : before == null ? null : before.last();
         return new Leadership(kind, leaders, last, since, evidence, doubt, signs.vacancy());
     }
 

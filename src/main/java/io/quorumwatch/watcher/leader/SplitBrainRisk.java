@@ -50,8 +50,9 @@ final class SplitBrainRisk implements Rule {
                 return member == null || member.observed().up();
             });
         }
+        boolean anotherLeads = !leaders.stream().allMatch(view.state()::isReplacedLeader);
         for (MemberView member : view.committee()) {
-            observe(now, view, member, !leaders.isEmpty());
+            observe(now, view, member, anotherLeads);
             if (!member.looked()) {
                 findings.reportUnknown(
                         Condition.SPLIT_BRAIN_RISK, member.name(), UnknownReason.NOT_LOOKED_YET, Map::of);

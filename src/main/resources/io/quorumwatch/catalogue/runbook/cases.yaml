@@ -18,6 +18,7 @@
 .member: only some members are affected
 .moved: its peers still reach it
 .not-serving: a member does not serve
+.outdated: a stopped member lacks later writes
 .overloaded: the agent is overloaded
 .recovered: the fault has ended
 .recovering: the fault has ended
@@ -28,7 +29,7 @@
 .silent: its host does not respond
 .stopped: it has been stopped
 .stuck: it does not recover
-.succeeded: it has followed a later leader that the agent could not see
+.succeeded: the agent could not see the last leader
 .tls: the TLS handshake fails
 .trailing-slash: the URL ends with a slash
 .two-sides: both leaders of a split brain have stopped
@@ -43,6 +44,9 @@
 "all_needed": service needs several stopped members
 "awaits_primary": it waits for the former Primary
 "last_primary": all have stopped, and it led last
+"current": an absent member may have the latest writes
+"unseen_primary: true": the agent could not see the last leader
+"rejoined: true": it has rejoined
 "kept_stopped": a member must stay stopped
 "needed": the quorum needs it
 "unanswered": new connections hang

@@ -698,16 +698,15 @@ remedies:
       data. Replace the others with new {term:members} that have ids of their own, by the system's own procedure.
     action: {run: backup}
   member-stopped.outdated:
-    brief: Keep {member} stopped, because it lacks the writes of a later {term:leader}. Find that {term:member}, and start it first.
     step: >-
-      Keep {member} stopped until there is a {term:leader} again. A {term:member} that the agent could not see has led since, so {member} lacks
-      its writes, and could still be promoted. Find that {term:member}, and start it first.
-    action: {inspect: membership, of: none}
+      Start the {term:members} that have the latest writes, the last {term:leader} first. Keep {detail.outdated} stopped, for lack of those
+      writes. Only if the others are gone for good, start {detail.outdated} without approval.
+    action: {start: absent}
   member-stopped.succeeded:
     step: >-
       A {term:member} that the agent could not see was the last {term:leader}, and has the latest writes. Find that {term:member}, and start it
-      first. If you cannot, start {member} and the others.
-    action: [{inspect: membership, of: none}, {start: member}]
+      first. If you cannot, start the others together.
+    action: {inspect: membership, of: none}
     then: {start: absent}
   member-stopped.removed:
     brief: Find out whether {member} was removed on purpose. If so, take it out of the agent's configuration.

@@ -231,24 +231,52 @@ remedies:
     action: {inspect: log}
     then: {inspect: [process, disk, network]}
   member-stopped.outdated:
-    brief: >-
-      Keep {member} stopped, because it lacks the writes of a later primary. Start the last new leader that `patronictl history` lists.
-    step: >-
-      Keep {member} stopped until there is a primary again. A node that the agent could not see was promoted after it, so {member} lacks
-      that node's writes, and Patroni could still promote it. Start the last new leader that `patronictl history` lists, and add it to the
-      agent's configuration. If it is gone for good, fail over to the running replica that is furthest ahead, which loses any writes that were
-      not replicated.
-    action: {inspect: status, of: none}
+    - if: [detail.unseen_primary=true, detail.current]
+      brief: &unseen-and-current >-
+        Start the last new leader that `patronictl history` lists, together with {detail.current}. Keep {detail.outdated} stopped, for lack of
+        later writes. Only if all others are gone for good, start {detail.outdated} without approval.
+      step:
+        - *unseen-and-current
+        - &add-primary Add that leader to the agent's configuration.
+        - &then-fail-over >-
+          If Patroni promotes no node within 20 s, fail over as `quorumwatch recover {cluster} --lost MEMBERS` prints. Writes that no running
+          node has received are lost.
+      action: [{inspect: status, of: none}, {start: needed}]
+      then: &fail-over-last {run: failover, of: none, loses-writes: true}
+    - if: [detail.unseen_primary=true]
+      brief: &unseen >-
+        Start the last new leader that `patronictl history` lists. Keep {detail.outdated} stopped, for lack of later writes. Only if all nodes
+        with those writes are gone for good, start {detail.outdated} without approval.
+      step: [*unseen, *add-primary, *then-fail-over]
+      action: {inspect: status, of: none}
+      then: *fail-over-last
+    - if: [detail.current]
+      brief: &current >-
+        Start {detail.start_order}. Keep {detail.outdated} stopped, for lack of later writes. Only if all nodes with those writes are gone for
+        good, start {detail.outdated} without approval.
+      step: [*current, *then-fail-over]
+      action: {start: needed}
+      then: *fail-over-last
+    - step: >-
+        Read in the running nodes' Patroni logs why none is promoted. Keep {detail.outdated} stopped, for lack of later writes. Only if those
+        nodes cannot be repaired, start {detail.outdated} without approval.
+      action: {inspect: log, of: voters}
   member-stopped.succeeded:
-    brief: >-
-      Start the last new leader that `patronictl history` lists. If you cannot, bring {member} on {host} back before any failover.
-    step: >-
-      A node that the agent could not see was the last primary, and has the latest writes. Start the last new leader that `patronictl history`
-      lists, and add it to the agent's configuration. If you cannot, bring {member} on {host} back, which has followed it, together with the
-      other absent nodes, and allow 20 s for a promotion. Only then fail over as `quorumwatch recover {cluster} --lost MEMBERS` prints. Writes
-      that no running node has received are lost.
-    action: [{inspect: status, of: none}, {start: member}]
-    then: [{start: absent}, {run: failover, of: none, loses-writes: true}]
+    - if: [detail.current]
+      brief: >-
+        Start the last new leader that `patronictl history` lists. If you cannot, start {detail.start_order} before any failover.
+      step:
+        - &succeeded >-
+          A node that the agent could not see was the last primary, and has the latest writes. Start the last new leader that `patronictl history`
+          lists, and add it to the agent's configuration.
+        - If you cannot, start {detail.start_order}.
+        - *then-fail-over
+      action: [{inspect: status, of: none}, {start: needed}]
+      then: *fail-over-last
+    - brief: Start the last new leader that `patronictl history` lists. If you cannot, fail over with the full procedure.
+      step: [*succeeded, *then-fail-over]
+      action: {inspect: status, of: none}
+      then: *fail-over-last
   split-brain.stopped:
     step: >-
       Make sure that PostgreSQL is down on {member}, and copy its data directory. When Patroni runs there again, it can rewind {member}, which

@@ -6,8 +6,8 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.state.OutdatedNodes;
 import io.quorumwatch.state.Service;
-import io.quorumwatch.state.UnconfiguredPrimary;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -97,7 +97,7 @@ class UnconfiguredPrimaryTest {
 
         assertThat(replayed.adviceAt(BOTH_LOST, "pg-1").safe()).isTrue();
         assertThat(replayed.incidentAt(BOTH_LOST).situations().get(0).next())
-                .contains("patronictl history", "bring pg-1")
+                .contains("patronictl history", "start pg-1")
                 .doesNotContain("stopped", "loses nothing");
     }
 
@@ -206,7 +206,7 @@ class UnconfiguredPrimaryTest {
     }
 
     private static boolean isOutdated(SignalCluster cluster) {
-        return new UnconfiguredPrimary(cluster.watch.clusterState(), cluster.now).hasOutdated("m0");
+        return new OutdatedNodes(cluster.watch.clusterState(), cluster.now).contains("m0");
     }
 
     @Test

@@ -1,0 +1,89 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.Signal;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which absent nodes to start while there is no primary. Patroni elects by position alone, among the nodes that run, so a node that lacks writes
+ * wins if it starts alone, or if its old timeline has the longer tail.
+ */
+public record OutdatedNodes(ClusterState cluster, Instant now) {
+
+    /** Whether the node is absent, is proven to lack writes, and could be promoted if it started now. */
+    public boolean contains(String name) {
+        Lineage.Mark mark = lineage().marks().get(name);
+        ObservedMember node = cluster.member(name);
+        return mark != null
+                && mark.lacksWrites()
+                && mark.promotable()
+                && node != null
+                && isAbsent(node)
+                && !hasPrimary()
+                && (mark.missedTimeline() || cluster.members().stream().noneMatch(other -> wouldBeat(other, mark)));
+    }
+
+    /** The nodes that {@link #contains} accepts, sorted. */
+    public List<String> names() {
+        return absent().filter(this::contains).toList();
+    }
+
+    /** The absent nodes that are not proven to lack writes, sorted. */
+    public List<String> current() {
+        return absent().filter(name -> {
+                    Lineage.Mark mark = lineage().marks().get(name);
+                    return mark == null || !mark.lacksWrites();
+                })
+                .toList();
+    }
+
+    /** Whether the node has not followed a later primary, so that only a new primary makes its start safe. */
+    public boolean missedTimeline(String name) {
+        Lineage.Mark mark = lineage().marks().get(name);
+        return mark != null && mark.missedTimeline();
+    }
+
+    /** The node that led on the latest timeline; null if the agent has not seen it. */
+    public @Nullable String lastPrimary() {
+        return lineage().primary();
+    }
+
+    /** Whether a node that the agent could not see has led since the last one that it saw, and is gone too. */
+    public boolean lostUnseenPrimary() {
+        return lineage().primary() == null && lineage().timeline() > cluster.lastLeaderTerm() && !hasPrimary();
+    }
+
+    private boolean wouldBeat(ObservedMember other, Lineage.Mark mark) {
+        return other.reachable(now)
+                && !other.signals().isFalse(Signal.CAN_LEAD)
+                && other.signals().get(Signal.TERM) == mark.timeline()
+                && other.signals().get(Signal.COMMIT_INDEX) > mark.position();
+    }
+
+    private boolean hasPrimary() {
+        UnconfiguredPrimary unconfigured = new UnconfiguredPrimary(cluster, now);
+        return cluster.service(now).serves()
+                || cluster.members().stream()
+                        .anyMatch(member -> unconfigured.isFollowedBy(member)
+                                || (member.reachable(now)
+                                        && member.signals().isTrue(Signal.LEADS)
+                                        && !lineage().isReplaced(member)));
+    }
+
+    private Stream<String> absent() {
+        return cluster.members().stream()
+                .filter(this::isAbsent)
+                .map(ObservedMember::name)
+                .sorted();
+    }
+
+    private boolean isAbsent(ObservedMember member) {
+        return member.failingSince() != null && !member.reachable(now);
+    }
+
+    private Lineage lineage() {
+        return cluster.wal().lineage();
+    }
+}
