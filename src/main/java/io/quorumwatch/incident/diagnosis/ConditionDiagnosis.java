@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Causes that a condition shows by itself: those that the runbook declares with {@code when}. */
 final class ConditionDiagnosis implements Diagnosis {
@@ -41,8 +42,13 @@ final class ConditionDiagnosis implements Diagnosis {
                 if (!unconfirmed
                         && symptom.severity() != Severity.INFO
                         && cause.when().contains(symptom.condition())) {
+                    Supplier<Step> step = () -> new SplitSides(file).review(Step.about(cause.key(), symptom));
                     hypotheses.add(shownBy(
-                            cause, symptom, logLines(file, cause, symptom, now), hasLasted(file, cause, symptom, now)));
+                            cause,
+                            symptom,
+                            step,
+                            logLines(file, cause, symptom, now),
+                            hasLasted(file, cause, symptom, now)));
                 }
             }
         }
@@ -70,7 +76,8 @@ final class ConditionDiagnosis implements Diagnosis {
                 .toList();
     }
 
-    private static Hypothesis shownBy(CauseSpec cause, Verdict verdict, List<Fact> logLines, boolean lasted) {
+    private static Hypothesis shownBy(
+            CauseSpec cause, Verdict verdict, Supplier<Step> step, List<Fact> logLines, boolean lasted) {
         boolean pending = verdict.state() == VerdictState.PENDING;
         // An unknown verdict no longer says when its condition began.
         Instant began =
@@ -83,7 +90,7 @@ final class ConditionDiagnosis implements Diagnosis {
                         proof,
                         !pending && cause.likelihood() == Likelihood.VERY_LIKELY ? proof : List.of(),
                         List.of(),
-                        () -> Step.about(cause.key(), verdict),
+                        step,
                         // A measurement that only suggests its cause also dips while that cause lasts.
                         new Hypothesis.Reach(began, null, null, pending && !lasted)
                                 .endedIf(verdict.recovering() && cause.likelihood() == Likelihood.VERY_LIKELY))

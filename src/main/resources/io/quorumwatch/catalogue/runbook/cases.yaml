@@ -20,6 +20,7 @@
 .not-serving: a member does not serve
 .outdated: a stopped member lacks later writes
 .overloaded: the agent is overloaded
+.rebuilt: one side has a new system identifier
 .recovered: the fault has ended
 .recovering: the fault has ended
 .removed: it was removed from the member list
@@ -34,6 +35,7 @@
 .trailing-slash: the URL ends with a slash
 .two-sides: both leaders of a split brain have stopped
 .unconfirmed: its peers do not confirm the failure
+.undecided: nothing shows which side has the data
 .unknown: no other profile fits
 .unreachable: it does not respond at all
 

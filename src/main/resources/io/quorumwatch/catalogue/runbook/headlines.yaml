@@ -68,6 +68,7 @@ shared-id: "{detail.leaders} {are} leading separately, with a duplicate member i
 voter-dropped: "{subjects} {is} no longer in the member list"
 voter-dropped.stopped: "{subjects} {is} no longer in the member list"
 split-brain: "{subjects} {is} acting as a second {term:leader} (split brain)"
+split-brain.undecided: several {term:members} {are} acting as {term:leader} (split brain)
 split-brain.cluster: several {term:members} {are} acting as {term:leader} (split brain)
 
 # Networks

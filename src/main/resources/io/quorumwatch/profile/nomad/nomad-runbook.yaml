@@ -17,11 +17,11 @@ causes:
       - &rejoin
         if: [healthy-majority]
         brief: &split-brain-brief >-
-          Stop {member} on {host} and keep its data, which has writes that the others lack. If you recovered it alone on purpose, stop the
+          Stop {member} on {host} and keep its data, which can have writes that the others lack. If you recovered it alone on purpose, stop the
           others instead.
         backup: &fence >-
           If you recovered {member} alone on purpose, stop only the other servers, and keep their data. Otherwise stop it on {host} and keep a copy of its data
-          directory, which has writes that they lack. Do not join it to them with that data.
+          directory, which can have writes that they lack. Do not join it to them with that data.
         destructive: >-
           Give it their `bootstrap_expect`, join addresses and gossip key, and replace it as `quorumwatch recover {cluster} --lost {member}`
           prints.
@@ -51,6 +51,14 @@ causes:
   connections-failing: {summary: "A running server does not accept new connections.", proven-by: []}
 
 remedies:
+  split-brain.undecided:
+    brief: The agent cannot tell which side has your data. Stop the clients that write, and keep the data of every server.
+    step: >-
+      The agent cannot tell which side has your data. Stop the clients that write, and keep the data of every server. Read your
+      latest jobs on each server to find that side. Then stop
+      the other side, and do not start it again as it is.
+    action: [{run: pause-writes, of: none}, {inspect: data, of: voters}]
+    then: [{run: backup, of: voters}, {stop: none}]
   split-brain.stopped:
     - <<: *rejoin
       brief: Copy the data of {member}, and do not start it as it is. The full procedure then rejoins it, and loses the writes that only it has.

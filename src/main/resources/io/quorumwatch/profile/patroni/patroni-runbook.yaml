@@ -277,10 +277,27 @@ remedies:
       step: [*succeeded, *then-fail-over]
       action: {inspect: status, of: none}
       then: *fail-over-last
+  split-brain.undecided:
+    brief: The agent cannot tell which side has your data. Stop the clients that write, and keep the data of every node.
+    step: >-
+      The agent cannot tell which side has your data. Stop the clients that write, and keep the data of every node. Query your
+      latest rows on each primary to find that side. Then stop
+      the other side, and do not start it again as it is.
+    action: [{run: pause-writes, of: none}, {inspect: data, of: voters}]
+    then: [{run: backup, of: voters}, {stop: none}]
+  split-brain.rebuilt:
+    brief: &rebuilt >-
+      Unless you rebuilt it on purpose, keep clients away from {member} on {host}, stop it and keep its data: its system identifier is new, so
+      it is another database.
+    step:
+      - *rebuilt
+      - Then compare its `scope`, `namespace` and DCS with those of the other nodes. If you did rebuild it, stop the other primary instead.
+    action: [{run: divert-clients}, {stop: member}]
+    then: [{run: backup}, {inspect: configuration}]
   split-brain.stopped:
     step: >-
-      Make sure that PostgreSQL is down on {member}, and copy its data directory. When Patroni runs there again, it can rewind {member}, which
-      discards the writes that only it accepted.
+      Make sure that PostgreSQL is down on {member}, and copy its data directory. Rejoining the cluster discards any writes that only it
+      accepted.
     action: {run: backup}
   certificate-expired.client-port:
     step: >-

@@ -18,8 +18,8 @@ causes:
       - &rejoin
         if: [healthy-majority]
         brief: &split-brain-brief >-
-          Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
-        backup: &fence Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which have writes that the ensemble lacks.
+          Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which can have writes that the ensemble lacks.
+        backup: &fence Stop {member} on {host}, and keep a copy of its dataDir and dataLogDir, which can have writes that the ensemble lacks.
         destructive: Restore the `server.N` lines in its zoo.cfg, and replace it as `quorumwatch recover {cluster} --lost {member}` prints.
         action: {stop: member}
         then: [{run: backup}, {run: replace-member, loses-writes: true}]
@@ -81,6 +81,15 @@ remedies:
     brief: Copy the data of {member}, and do not start it as it is. The full procedure says how to continue.
     step: ["Copy the data of {member}, and do not start it as it is.", *recover]
     action: {run: backup}
+  split-brain.undecided:
+    brief: The agent cannot tell which side has your data. Stop the clients that write, and keep the data of every server.
+    step: >-
+      The agent cannot tell which side has your data. Stop the clients that write, and keep the data of every server. Read your
+      latest znodes on each server to find that side. Then stop
+      the other side, and do not start it again as it is. Only one server's writes can be kept:
+      https://zookeeper.apache.org/doc/current/zookeeperSnapshotAndRestore.html
+    action: [{run: pause-writes, of: none}, {inspect: data, of: voters}]
+    then: [{run: backup, of: voters}, {stop: none}]
   split-brain.stopped:
     - <<: *rejoin
       brief: Copy the data of {member}, and do not start it as it is. The full procedure then rejoins it, and loses the writes that only it has.

@@ -72,6 +72,17 @@ class SplitTest {
         assertThat(cluster.watch.clusterState().timeline().isDown()).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"consul", "nomad"})
+    void serversThatEachStartedAloneAreNotToldApart(String profile) {
+        SignalCluster cluster = new SignalCluster("profile: " + profile, 3);
+        cluster.members.forEach(member -> member.set("committee-size", 1));
+        List.of(1, 2).forEach(index -> cluster.member(index).set("alone", 1).set("in-group", 0));
+        cluster.run(30);
+
+        assertThat(cluster.incident().situations().get(0).next()).startsWith("The agent cannot tell which side");
+    }
+
     private static SignalCluster split() {
         SignalCluster cluster = new SignalCluster("profile: etcd", 3);
         cluster.run(20);
