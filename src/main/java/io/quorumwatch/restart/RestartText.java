@@ -1,17 +1,17 @@
 package io.quorumwatch.restart;
 
-import java.util.stream.Stream;
-import io.quorumwatch.state.OutdatedNodes;
 import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.OutdatedNodes;
 import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.Serving;
 import java.time.Instant;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Explains a reason in terms of what was observed. Names are inserted after the placeholders, so they are never expanded. */
 final class RestartText {
@@ -75,7 +76,7 @@ final class RestartText {
                 "Dropped out recently, and may do so again: " + names + ". Restarts are refused until "
                         + stableAt(blocking) + ".";
             case CERTIFICATE_EXPIRED ->
-                "The TLS certificate of " + names + " has expired, so a restarted member may be unable to rejoin.";
+                "The TLS certificate of " + names + " has expired, so " + effectOfExpiry() + ".";
             case REPAIRS_MEMBER ->
                 target.name()
                         + (target.up()
@@ -182,6 +183,13 @@ final class RestartText {
         return target.name() + " is in the majority that served until " + changed
                 + " restarted, and the agent cannot tell whether that change is intended. If it is, continue without approval. If not, undo it on "
                 + changed + ".";
+    }
+
+    /** Where a store holds the leader lock, members join through that, and use each other's certificates only to choose a leader. */
+    private String effectOfExpiry() {
+        return state.members().stream().anyMatch(member -> member.signals().has(SignalNames.LOCKED))
+                ? render("the {term:members} cannot compare their positions in a failover")
+                : "a restarted member may be unable to rejoin";
     }
 
     /** A member that is cut off may still answer reads. */

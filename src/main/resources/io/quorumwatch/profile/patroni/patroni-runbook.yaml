@@ -299,6 +299,15 @@ remedies:
       Make sure that PostgreSQL is down on {member}, and copy its data directory. Rejoining the cluster discards any writes that only it
       accepted.
     action: {run: backup}
+  certificate-expired:
+    brief: >-
+      Renew the REST certificate of {member}, and send Patroni SIGHUP. Restart no node until then, because the nodes cannot compare their
+      positions in a failover.
+    step: >-
+      Renew the expired REST certificate of {member} (`restapi.certfile`), unless its file is renewed already. Then send Patroni SIGHUP, which
+      loads it without a restart. Restart no node until then, because the nodes cannot compare their positions in a failover. Afterwards
+      {certificate}.
+    action: {repair: certificates}
   certificate-expired.client-port:
     step: >-
       Renew the expired certificate of {member} (`ssl_cert_file`), then run `SELECT pg_reload_conf()` there. Behind PgBouncer, renew its
