@@ -56,9 +56,9 @@ patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, outage
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
   connections-failing, client-check-failing, certificate-expiring, member-unstable,
   crash-loop, watcher-blind, cluster-not-ready, postgres-stopped, postgres-state-unknown,
-  primary-without-lock, primary-unwatched, promotion-stuck, dcs-unreachable, patroni-stuck,
-  sync-standby-missing, replica-not-streaming, replay-stalled, replay-behind, archive-failing,
-  archive-behind, failover-paused]
+  primary-without-lock, primary-unwatched, wal-left-behind, promotion-stuck, dcs-unreachable,
+  patroni-stuck, sync-standby-missing, replica-not-streaming, replay-stalled, replay-behind,
+  archive-failing, archive-behind, failover-paused]
 raft: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
   history-diverging, member-lagging, catch-up-stuck, commit-frozen, apply-stalled,

@@ -1321,6 +1321,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: a voter is not watched{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The cluster lists a voter that is not in the agent''s configuration, so its faults go unnoticed. Check which of these voters still run: the voters. Add those to the members of {{ $labels.watched }} in the agent''s configuration, or follow the member list with `discover.member-list`. One that is gone for good counts for the quorum until you remove it from the cluster. If you leave voters out on purpose, set the parameter committee-size. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+      - alert: QuorumwatchWalLeftBehind
+        expr: quorumwatch:condition_firing:alerting{condition="wal-left-behind"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: a failover left WAL of the node behind{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The former primary was seen beyond the position at which the new timeline forked. That WAL may hold acknowledged writes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchWatcherBlind
         expr: quorumwatch:condition_firing:alerting{condition="watcher-blind"}
         labels:
