@@ -125,12 +125,11 @@ class ManualTest {
         String config = example.replaceAll("(-files?: \\[?)[\\w./-]*/", "$1");
         for (String setting : find("([a-z-]+-files?: \\[?[\\w.-]+)", config)) {
             String[] keyAndFile = setting.split(": \\[?", 2);
-            Path shipped = Path.of("conf/profiles", keyAndFile[1]);
             String content = switch (keyAndFile[0]) {
                 case "ca-file", "cert-file" -> Files.readString(Path.of("src/test/resources/tls/member.pem"));
                 case "key-file" -> Files.readString(Path.of("src/test/resources/tls/member.key"));
                 case "url-file" -> "https://example.org/" + keyAndFile[1];
-                case "profile-files" -> Files.exists(shipped) ? Files.readString(shipped) : profile;
+                case "profile-files" -> profile;
                 default -> "# placeholder";
             };
             Files.writeString(directory.resolve(keyAndFile[1]), content);

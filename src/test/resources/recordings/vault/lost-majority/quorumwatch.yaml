@@ -1,5 +1,5 @@
 # The recordings are trimmed to the metrics that the profile reads.
-profile-files: [../../../../../../conf/profiles/vault.yaml]
+profile-files: [../../../profiles/vault.yaml]
 clusters:
   - name: vault
     profile: vault

@@ -304,7 +304,7 @@ rules:
     description: The leader has lost contact with a node, or the node is too far behind.
     remedy: >-
       Run `vault operator raft autopilot state` to find the node, then check its process and its cluster port. A node whose host is gone
-      for good still counts towards the quorum, until you take it out with `vault operator raft remove-peer`.
+      for good still counts towards the quorum, until you replace it as `quorumwatch recover {cluster} --lost MEMBER` describes.
     action: {inspect: [status, process, network], of: voters}
   apply-backlog:
     concern: raft

@@ -9,13 +9,7 @@ import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.ProfileFiles;
 import io.quorumwatch.profile.Profiles;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -35,15 +29,8 @@ class DestructiveStepsTest {
 
     private final Case cluster = Case.of("etcd", 3);
 
-    static Stream<Named<Catalogue>> shippedProfiles() throws IOException, InvalidConfigException {
+    static Stream<Named<Catalogue>> shippedProfiles() {
         Profiles profiles = Profiles.load();
-        try (Stream<Path> files = Files.walk(Path.of("conf"))) {
-            for (Path file : files.filter(path ->
-                            path.startsWith("conf/profiles") && path.toString().endsWith(".yaml"))
-                    .toList()) {
-                profiles = profiles.with(List.of(ProfileFiles.read(file)));
-            }
-        }
         return profiles.names().stream()
                 .map(profiles::profile)
                 .map(profile -> Named.of(profile.name(), profile.catalogue()));
