@@ -16,6 +16,8 @@ import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.micrometer.MicrometerMetricsFactory;
@@ -68,6 +70,30 @@ class EmbeddingExampleVertxTest {
         } finally {
             vertx.close().await();
         }
+    }
+
+    @Test
+    void takesTlsAndSlackInCode(@TempDir Path secrets) throws Exception {
+        Files.copy(Path.of("src/test/resources/tls/member.pem"), secrets.resolve("ca.pem"));
+        Files.copy(Path.of("src/test/resources/tls/member.pem"), secrets.resolve("client.pem"));
+        Files.copy(Path.of("src/test/resources/tls/member.key"), secrets.resolve("client.key"));
+        Files.writeString(secrets.resolve("slack.url"), "https://hooks.example.org/chat");
+        Path state = secrets.resolve("state");
+
+        JsonObject tls = JsonObject.of(
+                "ca-file", secrets + "/ca.pem",
+                "cert-file", secrets + "/client.pem",
+                "key-file", secrets + "/client.key");
+        JsonArray members = JsonArray.of("10.0.0.1:2379", "10.0.0.2:2379", "10.0.0.3:2379");
+        JsonObject slack = JsonObject.of("url-file", secrets + "/slack.url");
+        AgentOptions options = new AgentOptions()
+                .addCluster(JsonObject.of("name", "kv", "profile", "etcd", "tls", tls, "members", members))
+                .setNotify(JsonObject.of("slack", JsonArray.of(slack)))
+                .setJournalDirectory(state);
+
+        assertThat(options.load().clusters().get(0).members())
+                .hasSize(3)
+                .allSatisfy(each -> assertThat(each.metrics()).hasScheme("https"));
     }
 
     @Test
