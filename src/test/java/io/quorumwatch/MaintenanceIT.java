@@ -108,6 +108,24 @@ class MaintenanceIT {
     }
 
     @Test
+    void aClustersNameEndsOnlyItsOwnActiveWindows() {
+        String first = add("kv m1 --for 2h");
+        String second = add("kv m2 --for 2h");
+        String whole = add("kv --for 2h");
+        String wider = add("--all --for 2h");
+        String scheduled = add("kv --for 2h --from " + time.wall().plusSeconds(86_400));
+
+        assertThat(write("end kv m1").outLines()).containsExactly("Ended " + first);
+        assertThat(write("end kv").outLines()).containsExactlyInAnyOrder("Ended " + second, "Ended " + whole);
+        assertThat(write("end kv").code()).isEqualTo(1);
+        assertThat(cli("maintenance list").out()).contains(wider, scheduled, "config-1");
+    }
+
+    private String add(String arguments) {
+        return new JsonObject(write("add " + arguments + " --format json").out()).getString("id");
+    }
+
+    @Test
     void configuredWindowsAreVisibleButCannotBeEnded() throws Exception {
         assertThat(cli("maintenance list").outLines())
                 .containsExactly("config-1  all clusters (m0)  active until 2999-01-01T00:00:00Z");

@@ -7,6 +7,7 @@ import io.quorumwatch.internal.JsonStreams;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** The watched clusters as an agent's API describes them, a line each: its status, who answers, who leads, how many more may fail. */
 record ClusterText(PrintWriter out, Colour colour) {
@@ -50,7 +51,7 @@ record ClusterText(PrintWriter out, Colour colour) {
             facts.add((leaders.size() == 1 ? "leader " : "leaders ") + String.join(" and ", leaders));
         }
         if (cluster.path("failure_tolerance").isNumber()) {
-            facts.add(margin(cluster));
+            margin(cluster).ifPresent(facts::add);
         }
         out.println("  " + colour.of(status(cluster)) + "  "
                 + cluster.path("name").asText() + "  " + String.join(", ", facts));
@@ -72,16 +73,20 @@ record ClusterText(PrintWriter out, Colour colour) {
         });
     }
 
-    private static String margin(JsonNode cluster) {
+    private static Optional<String> margin(JsonNode cluster) {
         String needs = cluster.path("service_needs").asText("majority");
         if (cluster.path("quorum_lost").asBoolean()) {
-            return needs.equals("primary") ? "failover is impossible" : "quorum lost";
+            return Optional.of(needs.equals("primary") ? "failover is impossible" : "quorum lost");
+        }
+        // Spare voters do not help a cluster that fails for another reason.
+        if (status(cluster).equals("not_ready")) {
+            return Optional.empty();
         }
         int tolerance = cluster.path("failure_tolerance").asInt();
         if (tolerance > 0) {
-            return "tolerates " + Counted.of(tolerance, "failure");
+            return Optional.of("tolerates " + Counted.of(tolerance, "failure"));
         }
-        return needs.equals("majority") ? "one more failure will lose quorum" : "tolerates no failure";
+        return Optional.of(needs.equals("majority") ? "one more failure will lose quorum" : "tolerates no failure");
     }
 
     private static String status(JsonNode cluster) {

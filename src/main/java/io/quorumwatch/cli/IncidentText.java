@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** An incident for people, from its JSON form. */
 record IncidentText(PrintWriter out, Colour colour) {
@@ -119,10 +120,23 @@ record IncidentText(PrintWriter out, Colour colour) {
         List<JsonNode> rows = new ArrayList<>();
         incident.path("situations").forEach(row -> rows.add(row.equals(leading) ? 0 : rows.size(), row));
         for (JsonNode row : rows) {
-            out.println("situation " + colour.strong(row.path("row").asText())
-                    + (row.hasNonNull("title") ? ": " + row.path("title").asText() : ""));
+            out.println("problem: " + colour.strong(problem(row)));
             out.printf("   next     %s%n%n", step(row));
         }
+    }
+
+    /** A situation whose cause is a guess has no title, so it is named by its conditions and members. */
+    private static String problem(JsonNode situation) {
+        if (situation.hasNonNull("title")) {
+            return situation.path("title").asText();
+        }
+        String conditions = joined(situation.path("explains"));
+        String members = joined(situation.path("subjects"));
+        return (conditions.isEmpty() ? "a fault" : conditions) + (members.isEmpty() ? "" : " on " + members);
+    }
+
+    private static String joined(JsonNode names) {
+        return JsonStreams.values(names).map(JsonNode::asText).collect(Collectors.joining(", "));
     }
 
     /** The text of the notifications. Older agents have only the impact, or neither. */

@@ -8,6 +8,7 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.Counted;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
+import io.quorumwatch.internal.JsonStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -53,36 +54,60 @@ final class MaintenanceCommand extends CommandGroup {
             description = "List active and scheduled windows, including configured ones.",
             exitCodeList = {ExitCode.OK_HELP, MaintenanceCommand.FAILED_HELP, ExitCode.USAGE_HELP})
     int list(@Mixin AgentAddress agent, @Mixin OutputFormat format) {
-        AgentAddress.Reply reply = agent.get(PATH);
-        if (!reply.body().path("windows").isArray()) {
-            throw failure(agent, reply);
-        }
+        JsonNode response = windows(agent);
         if (format.isJson()) {
-            console.out().println(reply.body());
+            console.out().println(response);
         } else {
-            if (reply.body().path("windows").isEmpty()) {
+            if (response.path("windows").isEmpty()) {
                 console.out().println("No maintenance windows.");
             }
-            MaintenanceText.lines(reply.body()).forEach(console.out()::println);
+            MaintenanceText.lines(response).forEach(console.out()::println);
         }
         return ExitCode.OK;
     }
 
     @Command(
             name = "end",
-            description = "End an active window or cancel a scheduled one.",
+            description =
+                    "End a window by its ID, or a cluster's active windows, for example: maintenance end kv node-2",
             exitCodeList = {ExitCode.OK_HELP, MaintenanceCommand.FAILED_HELP, ExitCode.USAGE_HELP})
     int end(
-            @Parameters(paramLabel = "ID", description = "The ID that 'add' and 'list' print") String id,
+            @Mixin WindowSelection selection,
             @Mixin AgentAddress agent,
             @Mixin WriteToken token,
             @Mixin OutputFormat format) {
-        if (!id.matches("[\\w-]+")) {
-            throw CommandFailure.usage("'" + id + "' is not a window ID; see: quorumwatch maintenance list");
+        if (selection.mayBeId()) {
+            AgentAddress.Reply reply = agent.write("DELETE", PATH + "/" + selection.target, null, token.read());
+            if (reply.status() != 404) {
+                printEnded(confirmed(agent, reply), format);
+                return ExitCode.OK;
+            }
         }
-        JsonNode ended = confirmed(agent, agent.write("DELETE", PATH + "/" + id, null, token.read()));
-        console.out().println(format.isJson() ? ended : "Ended " + id);
+        List<String> ids = JsonStreams.values(windows(agent).path("windows"))
+                .filter(selection::includes)
+                .map(window -> window.path("id").asText())
+                .toList();
+        if (ids.isEmpty()) {
+            throw CommandFailure.failed("window not found: none has that ID, or was added for only that cluster"
+                    + " or member and is active; see: quorumwatch maintenance list");
+        }
+        for (String id : ids) {
+            printEnded(confirmed(agent, agent.write("DELETE", PATH + "/" + id, null, token.read())), format);
+        }
         return ExitCode.OK;
+    }
+
+    private void printEnded(JsonNode window, OutputFormat format) {
+        console.out()
+                .println(format.isJson() ? window : "Ended " + window.path("id").asText());
+    }
+
+    private static JsonNode windows(AgentAddress agent) {
+        AgentAddress.Reply reply = agent.get(PATH);
+        if (!reply.body().path("windows").isArray()) {
+            throw failure(agent, reply);
+        }
+        return reply.body();
     }
 
     private JsonNode confirmed(AgentAddress agent, AgentAddress.Reply reply) {
@@ -103,6 +128,38 @@ final class MaintenanceCommand extends CommandGroup {
             return agent.noAgent(PATH, reply.status());
         }
         return reply.status() == 400 ? CommandFailure.usage(reply.error()) : CommandFailure.failed(reply.error());
+    }
+
+    /** The arguments of {@code end}. */
+    static final class WindowSelection {
+
+        @Parameters(
+                index = "0",
+                paramLabel = "ID|CLUSTER",
+                description = "The ID that 'add' and 'list' print, or clusters separated by commas")
+        private String target = "";
+
+        @Parameters(index = "1..*", paramLabel = "MEMBER", description = "End only the windows for these members")
+        private List<String> members = new ArrayList<>();
+
+        boolean mayBeId() {
+            return members.isEmpty() && target.matches("[\\w-]+");
+        }
+
+        /** A window that is still to come, or that also covers something else, may be someone else's, so it needs its ID. */
+        boolean includes(JsonNode window) {
+            return window.path("source").asText().equals("api")
+                    && window.path("state").asText().equals("active")
+                    && coversOnly(window.path("clusters"), Stream.of(target))
+                    && (members.isEmpty() || coversOnly(window.path("members"), members.stream()));
+        }
+
+        /** An empty list covers everything. */
+        private static boolean coversOnly(JsonNode covered, Stream<String> arguments) {
+            List<String> names = WindowOptions.split(arguments);
+            return !covered.isEmpty()
+                    && JsonStreams.values(covered).map(JsonNode::asText).allMatch(names::contains);
+        }
     }
 
     /** The arguments of {@code add}. The agent validates the values. */

@@ -3,6 +3,7 @@ package io.quorumwatch.question;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.Question;
@@ -11,6 +12,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
+import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.picture.LinkState;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;
@@ -32,11 +34,13 @@ public final class FigureText {
 
     private final CurrentValues values;
     private final ClusterState state;
+    private final VerdictTable table;
     private final Instant now;
 
     public FigureText(ClusterSnapshot cluster, Instant now) {
         values = new CurrentValues(cluster, now);
         state = cluster.state();
+        table = cluster.table();
         this.now = now;
     }
 
@@ -136,10 +140,17 @@ public final class FigureText {
         double failures = spare.isPresent()
                 ? spare.getAsInt()
                 : values.evidence(Condition.QUORUM_MARGIN.key(), Figures.FAILURE_TOLERANCE);
-        if (Double.isNaN(failures) || !state.service(now).serves()) {
+        if (Double.isNaN(failures) || !state.service(now).serves() || isNotReady()) {
             return "";
         }
         return "tolerates " + (failures == 0 ? "no" : plain(failures)) + (failures > 1 ? " failures" : " failure");
+    }
+
+    /** Spare voters do not help a cluster that fails for another reason, such as a split brain. */
+    private boolean isNotReady() {
+        return table.entries().stream()
+                .anyMatch(entry ->
+                        entry.hurts() && state.plan().availability(entry.condition()) != Availability.AFFECTED);
     }
 
     private static String quantity(@Nullable String format, double value) {

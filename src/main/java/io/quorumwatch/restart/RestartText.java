@@ -40,7 +40,8 @@ final class RestartText {
 
     String explain(Reason reason, List<String> blocking) {
         String names = String.join(", ", blocking);
-        String needs = "; quorum needs " + quorum.majority() + ".";
+        String needs = (state.topology() == Topology.EXTERNAL ? "; service needs " : "; quorum needs ")
+                + quorum.majority() + ".";
         boolean pauses = state.plan().serviceNeeds().everyMember();
         return switch (reason) {
             case NOT_LOOKED_YET -> "Not scraped yet: " + names + ".";

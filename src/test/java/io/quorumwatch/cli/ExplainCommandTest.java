@@ -143,6 +143,20 @@ class ExplainCommandTest {
     }
 
     @Test
+    void namesEachProblemWithoutTheKeyOfItsRow() {
+        JsonObject titled = JsonObject.of("row", "profile-early", "title", "m3 rejects its peers", "next", "renew");
+        JsonObject guessed = JsonObject.of("row", "profile-suspect", "next", "read the log")
+                .put("explains", JsonArray.of("member-down"))
+                .put("subjects", JsonArray.of("m2"));
+        JsonObject incident = new JsonObject(AgentAnswers.OPEN).put("situations", JsonArray.of(titled, guessed));
+        agent.says("/api/v1/incidents", 200, "{\"incidents\":[" + incident + "]}");
+
+        assertThat(cli.run("explain", "--url", agent.url()).out())
+                .contains("problem: m3 rejects its peers", "problem: member-down on m2")
+                .doesNotContain("profile-");
+    }
+
+    @Test
     void unprovenCausesNeedTheFlag() {
         JsonObject incident = new JsonObject(AgentAnswers.OPEN)
                 .put("situations", JsonArray.of(JsonObject.of("row", "member-stopped", "next", "start m2")));

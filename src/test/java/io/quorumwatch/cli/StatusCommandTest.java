@@ -129,6 +129,7 @@ class StatusCommandTest {
                                         .put("failure_tolerance", 0)
                                         .put("quorum_lost", true)
                                         .put("service_needs", "primary"),
+                                cluster("pg", "not_ready", 4).put("failure_tolerance", 2),
                                 cluster("era", "ready", 1)));
         Ended ended = ask();
         assertThat(ended.outLines())
@@ -139,6 +140,7 @@ class StatusCommandTest {
                         "  NOT READY  kv  1 of 4 members up, quorum lost",
                         "  READY  zip  4 of 4 members up, tolerates no failure",
                         "  AFFECTED  shop  1 of 4 members up, failover is impossible",
+                        "  NOT READY  pg  4 of 4 members up",
                         "  READY  era  1 of 4 members up");
         assertThat(ended.code()).isZero();
     }

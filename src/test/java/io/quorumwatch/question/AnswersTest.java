@@ -2,6 +2,7 @@ package io.quorumwatch.question;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.cli.replay.RecordingFiles;
 import io.quorumwatch.cli.replay.Replay;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -100,6 +101,22 @@ class AnswersTest {
                             .contains(text);
                     assertThat(answer.state()).isEqualTo(state);
                 });
+    }
+
+    @Test
+    @Tag("simulation")
+    void aClusterThatMayServeWrongDataStatesNoTolerance() {
+        List<ClusterSnapshot> atRisk = replay("recordings/zookeeper/standalone").stream()
+                .filter(cluster -> cluster.table().entries().stream()
+                        .anyMatch(entry -> entry.hurts()
+                                && cluster.state().plan().availability(entry.condition()) == Availability.NOT_READY))
+                .toList();
+
+        assertThat(atRisk)
+                .isNotEmpty()
+                .allSatisfy(cluster -> assertThat(new Answers(cluster, cluster.at()).all())
+                        .map(answer -> new FigureText(cluster, cluster.at()).of(answer.question()))
+                        .noneMatch(figures -> figures.contains("tolerates")));
     }
 
     @ParameterizedTest

@@ -81,14 +81,7 @@ public final class CheckCommand implements Callable<Integer> {
             }
             if (live) {
                 valid = new ScrapedLook(report).lookAtAll(EventBusAddress.refuseStandalone(config, path));
-                if (!format.isJson()) {
-                    console.out()
-                            .printf(
-                                    "%n%s%n",
-                                    valid
-                                            ? "The check passed: the agent can run with this file."
-                                            : "The check failed: fix the errors above, and run it again.");
-                }
+                report.finished(valid);
             } else {
                 files.forEach(each -> each.reportTo(report));
             }

@@ -27,6 +27,9 @@ interface ConfigReport {
     /** One target was looked at. */
     void looked(TargetLook look);
 
+    /** Every member has been scraped. */
+    default void finished(boolean passed) {}
+
     /**
      * The result of one scrape.
      *

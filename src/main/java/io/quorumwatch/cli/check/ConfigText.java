@@ -16,13 +16,30 @@ import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.WebConfig;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code check} found, for people. */
-record ConfigText(PrintWriter out, ConfigVocabulary vocabulary) implements ConfigReport {
+final class ConfigText implements ConfigReport {
+
+    /** The lines about what a member of a cluster does not export. */
+    private record Missing(String cluster, List<String> lines) {}
+
+    private final PrintWriter out;
+    private final ConfigVocabulary vocabulary;
+
+    /** Members usually share their settings, so each text is printed once, with the members that it applies to. */
+    private final Map<Missing, List<String>> missing = new LinkedHashMap<>();
+
+    ConfigText(PrintWriter out, ConfigVocabulary vocabulary) {
+        this.out = out;
+        this.vocabulary = vocabulary;
+    }
 
     @Override
     public void understood(Path file, AgentConfig config, @Nullable WebConfig web, boolean discoveryValid) {
@@ -104,11 +121,30 @@ record ConfigText(PrintWriter out, ConfigVocabulary vocabulary) implements Confi
         if (look.warning() != null) {
             out.println("  warning: " + look.warning());
         }
-        look.missing().forEach(missing -> out.println("  " + SignalText.missing(missing)));
-        if (look.hint() != null) {
-            out.println("  hint: " + look.hint());
+        List<String> lines = Stream.concat(
+                        look.missing().stream().map(SignalText::missing),
+                        Stream.ofNullable(look.hint()).map(hint -> "hint: " + hint))
+                .toList();
+        if (look.failure() != null || look.missing().isEmpty()) {
+            lines.forEach(line -> out.println("  " + line));
+        } else {
+            missing.computeIfAbsent(new Missing(look.watched(), lines), unused -> new ArrayList<>())
+                    .add(look.member());
         }
         out.flush();
+    }
+
+    @Override
+    public void finished(boolean passed) {
+        missing.forEach((text, members) -> {
+            out.printf("%n%s: note on %s%n", text.cluster(), String.join(", ", members));
+            text.lines().forEach(line -> out.println("  " + line));
+        });
+        out.printf(
+                "%n%s%n",
+                passed
+                        ? "The check passed: the agent can run with this file."
+                        : "The check failed: fix the errors above, and run it again.");
     }
 
     private void cluster(ClusterConfig cluster) {

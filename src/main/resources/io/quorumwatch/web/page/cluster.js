@@ -36,7 +36,7 @@ export function quorumText({ stale, status, looked, votes, leaders, quorum_lost:
   if (lost || leaders.length > 1) {
     return lost ? 'Quorum is lost' : 'Split brain';
   }
-  if (tolerance === 0 && status === 'not_ready') {
+  if (status === 'not_ready') {
     return '';
   }
   if (tolerance === null) {

@@ -186,6 +186,7 @@ class CheckCommandTest {
         MissingSignal missing =
                 new MissingSignal("leads", List.of("mosaik_groups_leader_is_local"), List.of("leader-absent"));
         StringWriter out = new StringWriter();
+        ConfigText text = new ConfigText(new PrintWriter(out), new TestVocabulary());
         List.of(
                         new TargetLook(
                                 "acme.mainnet", "s1", Duration.ofMillis(12), null, null, List.of(missing), null, null),
@@ -198,7 +199,8 @@ class CheckCommandTest {
                                 List.of(),
                                 null,
                                 null))
-                .forEach(new ConfigText(new PrintWriter(out), new TestVocabulary())::looked);
+                .forEach(text::looked);
+        text.finished(false);
 
         assertThat(out.toString().lines())
                 .contains(

@@ -74,11 +74,15 @@ class ScrapedLookVertxTest {
         FakeMember healthy = FakeMember.start(vertx, FakeAnswer.page(page()));
         assertThat(page()).doesNotContain("etcd_network_peer_sent_failures_total");
 
-        Ended ended = check("members: [" + member("m0", healthy) + "]");
+        FakeMember peer = FakeMember.start(vertx, FakeAnswer.page(page()));
+
+        Ended ended = check("members: [" + member("m0", healthy) + ", " + member("m1", peer) + "]");
 
         assertThat(ended.outLines())
-                .filteredOn(line -> line.startsWith("  missing") || line.startsWith("  hint"))
+                .filteredOn(
+                        line -> line.startsWith("  missing") || line.startsWith("  hint") || line.contains("note on"))
                 .containsExactly(
+                        "kv: note on m0, m1",
                         "  missing grpc-p99, requires grpc_server_handling_seconds; cannot evaluate grpc-requests-slow",
                         "  hint: Start etcd with --metrics=extensive to export request latency.");
     }
