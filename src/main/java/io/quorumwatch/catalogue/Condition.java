@@ -61,8 +61,8 @@ public enum Condition implements ConditionSpec {
             "Split-brain"),
     HISTORY_LOST(
             Concern.RAFT,
-            seconds(10),
             null,
+            seconds(10),
             "the {term:cluster} restarted without some of its committed data",
             "Lost data"),
     MEMBER_LAGGING(Concern.RAFT, AT_ONCE, seconds(30), "a {term:member} is lagging", "Replication lag"),

@@ -231,7 +231,7 @@ final class IncidentFacts {
         }
         boolean split = Split.isShownBy(verdict.condition(), state.plan())
                 && HealthPolicy.of(state.plan()).addsOutage(verdict);
-        if (split || Condition.isLossOfData(verdict.condition())) {
+        if (split || file.runbook().isLossOfData(verdict.condition())) {
             return Stream.of(new IncidentFact(
                     split ? Kind.SPLIT : Kind.DATA_LOST, subject, List.of(), null, verdict.condition()));
         }

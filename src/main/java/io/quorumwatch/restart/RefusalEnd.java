@@ -1,5 +1,7 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
@@ -77,7 +79,17 @@ final class RefusalEnd {
                 .filter(verdict -> !verdict.recovering())
                 .flatMap(verdict -> expiry(verdict, plan, now).stream())
                 .distinct();
-        return Stream.concat(Stream.of(of(Reason.CONDITION_TRUE, plan)), waits).collect(Collectors.joining(" "));
+        Stream<String> repair = blocking.stream()
+                .filter(verdict -> isHistoryLost(verdict, plan))
+                .map(verdict -> "A restart onto the original data needs no approval.")
+                .limit(1);
+        return Stream.of(Stream.of(of(Reason.CONDITION_TRUE, plan)), waits, repair)
+                .flatMap(sentences -> sentences)
+                .collect(Collectors.joining(" "));
+    }
+
+    private static boolean isHistoryLost(Verdict verdict, WatchPlan plan) {
+        return !Condition.HISTORY_REWRITTEN.isOf(verdict) && Runbook.of(plan.catalogue()).isLossOfData(verdict.condition());
     }
 
     static boolean lastsWithFault(Reason reason) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.catalogue.runbook;
 
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Catalogue;
 import java.util.Collections;
 import java.util.HashMap;
@@ -109,6 +110,12 @@ public final class Runbook {
 
     public boolean isDataAtRisk(String condition) {
         return dataAtRisk.contains(condition);
+    }
+
+    /** Whether the condition shows that committed entries are gone. A profile names its own under the cause {@code history-lost}. */
+    public boolean isLossOfData(String condition) {
+        CauseSpec lost = cause(Condition.HISTORY_LOST.key());
+        return Condition.isLossOfData(condition) || (lost != null && lost.when().contains(condition));
     }
 
     /** Whether a member that was stopped for this cause must not simply be started again. */

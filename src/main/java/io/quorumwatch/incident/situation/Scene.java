@@ -185,9 +185,10 @@ public record Scene(
     /** New writes make such a condition recover, but bring nothing back. */
     Stream<Candidate> dataLost() {
         return firing.stream()
-                .filter(verdict -> Condition.isLossOfData(verdict.condition()))
+                .filter(verdict -> file.runbook().isLossOfData(verdict.condition()))
                 .map(verdict -> {
-                    CauseId id = new CauseId(verdict.condition(), verdict.subject());
+                    Condition cause = Condition.HISTORY_REWRITTEN.isOf(verdict) ? Condition.HISTORY_REWRITTEN : Condition.HISTORY_LOST;
+                    CauseId id = new CauseId(cause.key(), verdict.subject());
                     String remedy =
                             file.runbook().remedies().containsKey(id.cause()) ? id.cause() : id.cause() + Runbook.FIRST;
                     return Candidate.observed(

@@ -116,7 +116,7 @@ final class Faults {
         boolean present = incident.conditions().stream()
                 .anyMatch(each -> each.condition().equals(condition) && each.firing() && !each.recovering());
         String reading = summary.describe(condition, incident.conditions());
-        String past = Condition.isLossOfData(condition)
+        String past = summary.isLossOfData(condition)
                 ? "an earlier reading showed that " + reading
                 : "the reading \"" + reading + "\" has cleared, but data may still be at risk";
         return new Clause(present ? reading : past, List.of());

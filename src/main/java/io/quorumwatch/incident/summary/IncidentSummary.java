@@ -108,7 +108,7 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     public Stream<String> dataConditions() {
         Stream<String> threats = incident.conditions().stream()
                 .filter(each -> incident.resolved()
-                        || Condition.isLossOfData(each.condition())
+                        || isLossOfData(each.condition())
                         || (each.firing() && (!each.recovering() || each.severity() == Severity.CRITICAL)))
                 .map(IncidentCondition::condition)
                 .filter(this::threatensData);
@@ -121,8 +121,17 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
         return facts().facts(Set.of(Kind.SPLIT)).findAny().isPresent();
     }
 
+    /** Whether committed data was lost during this incident. */
+    boolean lostData() {
+        return dataConditions().anyMatch(this::isLossOfData);
+    }
+
+    boolean isLossOfData(String condition) {
+        return plan == null ? Condition.isLossOfData(condition) : Runbook.of(plan.catalogue()).isLossOfData(condition);
+    }
+
     private boolean threatensData(String condition) {
-        return Condition.isLossOfData(condition)
+        return isLossOfData(condition)
                 || condition.equals(Condition.HISTORY_DIVERGING.key())
                 || (plan != null && Runbook.of(plan.catalogue()).isDataAtRisk(condition));
     }

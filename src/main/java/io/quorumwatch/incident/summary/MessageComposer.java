@@ -368,7 +368,8 @@ public final class MessageComposer {
             return new Message(cluster + ": this alert has ended", List.of(note, pastFaults(lastFault)), "", "");
         }
         return new Message(
-                cluster + " has recovered",
+                // New writes end such an alert too, and bring nothing back.
+                cluster + (summary.lostData() ? ": this alert has ended, which does not mean that the data is back" : " has recovered"),
                 List.of(summary.durations().describeOutages("It"), pastFaults(lastFault), note),
                 "",
                 "");

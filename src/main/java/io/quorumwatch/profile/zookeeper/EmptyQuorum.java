@@ -1,5 +1,8 @@
 package io.quorumwatch.profile.zookeeper;
 
+import org.jspecify.annotations.Nullable;
+import java.time.Instant;
+import java.time.Duration;
 import io.quorumwatch.bus.Verdict;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,6 +18,12 @@ import java.util.stream.Stream;
 final class EmptyQuorum {
 
     private static final Set<String> CONDITIONS = Set.of("empty-leader", "zxid-regressed");
+
+    /** The loss may have been intended, and no server that could prove it is left. */
+    private static final Duration REPORTED_FOR = Duration.ofMinutes(15);
+
+    /** The zxid that the ensemble had, after all servers have joined a leader with less. */
+    private record Fall(long from, Instant until) {}
 
     private enum State {
         SERVES,
@@ -35,9 +44,13 @@ final class EmptyQuorum {
     }
 
     private final Map<String, Server> servers = new HashMap<>();
+    private @Nullable Fall fall;
 
     /** Records the zxid of a server that leads or follows. */
-    void serves(String name, long zxid, boolean leads) {
+    void serves(String name, long zxid, boolean leads, Instant now) {
+        if (fall != null && ((leads && zxid >= fall.from()) || now.isAfter(fall.until()))) {
+            fall = null;
+        }
         Server server = server(name);
         if (server.hasTheData && leads && server.lastZxid > 0 && zxid >= server.lastZxid) {
             // The data is back, and what the others reported without it no longer counts.
@@ -55,17 +68,18 @@ final class EmptyQuorum {
         server.lastZxid = zxid;
         server.highestZxid = Math.max(server.highestZxid, zxid);
         if (leads && zxid < server.highestZxid) {
-            findTheData(zxid);
+            findTheData(zxid, new Fall(server.highestZxid, now.plus(REPORTED_FOR)));
         }
     }
 
-    private void findTheData(long leaderZxid) {
+    private void findTheData(long leaderZxid, Fall found) {
         List<Server> ahead = servers.values().stream()
                 .filter(each -> each.lastZxid > leaderZxid)
                 .toList();
         ahead.forEach(each -> each.hasTheData = each.state != State.SERVES);
         if (ahead.isEmpty()) {
             // All have joined the new ensemble.
+            fall = fall == null ? found : fall;
             servers.values().forEach(each -> each.highestZxid = each.lastZxid);
         }
     }
@@ -74,9 +88,9 @@ final class EmptyQuorum {
         server(name).state = responds ? State.RUNS : State.ABSENT;
     }
 
-    /** Whether the leader lacks data that another server had. */
+    /** Whether the leader lacks data that the ensemble had. */
     boolean lacksData() {
-        return servers.values().stream().anyMatch(each -> each.hasTheData);
+        return fall != null || servers.values().stream().anyMatch(each -> each.hasTheData);
     }
 
     /** Whether such a server runs, which it would not after a deliberate restore. */

@@ -53,7 +53,7 @@ public final class ZooKeeperDeriver implements Deriver {
         boolean leads = state.equals("leader");
         boolean serves = ENSEMBLE_STATES.contains(state);
         if (serves) {
-            page.samples(ZXID).forEach(zxid -> emptyQuorum.serves(name, (long) zxid.value(), leads));
+            page.samples(ZXID).forEach(zxid -> emptyQuorum.serves(name, (long) zxid.value(), leads, look.answeredAt()));
         } else {
             emptyQuorum.doesNotServe(name, true);
         }

@@ -1,5 +1,6 @@
 package io.quorumwatch.watcher.lag;
 
+import org.jspecify.annotations.Nullable;
 import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
 
 import io.quorumwatch.bus.Figures;
@@ -44,7 +45,10 @@ final class HistoryLost implements Rule {
     /** The restarted members that have not reached their former index again. */
     private final Map<String, FormerIndex> former = new TreeMap<>();
 
-    /** How often each of them has advanced as the leader. */
+    /** The latest index of each member. It outlasts scrapes without one, as of a sealed Vault. */
+    private final Map<String, LastIndex> last = new HashMap<>();
+
+    /** How often each restarted member has advanced as the leader. */
     private final Map<String, Integer> advances = new HashMap<>();
 
     @Override
@@ -55,15 +59,15 @@ final class HistoryLost implements Rule {
             return;
         }
         FormerIndex had = former.get(leader.name());
-        if (Double.isNaN(index(leader))) {
+        if (Double.isNaN(index(leader, view))) {
             findings.reportUnknown(HISTORY_LOST, null, UnknownReason.NO_SIGNAL, Map::of);
         } else if (had == null || !view.isMajority(member -> former.containsKey(member.name()))) {
             findings.reportFalse(HISTORY_LOST, null, Map::of);
-        } else if (index(leader) == 0 || (!had.identityChanged() && mayAwaitFirstCommit(leader, now, view))) {
+        } else if (index(leader, view) == 0 || (!had.identityChanged() && mayAwaitFirstCommit(leader, now, view))) {
             // What a new process shows until its first commit is on the disk.
             findings.reportUnknown(HISTORY_LOST, null, UnknownReason.NO_COMMIT_YET, Map::of);
         } else {
-            findings.reportTrue(HISTORY_LOST, null, now, () -> evidence(leader, had));
+            findings.reportTrue(HISTORY_LOST, null, now, () -> evidence(leader, had, view));
         }
     }
 
@@ -76,34 +80,32 @@ final class HistoryLost implements Rule {
                                 > 0);
     }
 
-    private Map<String, Object> evidence(MemberView leader, FormerIndex had) {
+    private Map<String, Object> evidence(MemberView leader, FormerIndex had, ClusterView view) {
         return new Evidence()
                 .with(Figures.LEADER, leader.name())
                 .with(MEMBERS, List.copyOf(former.keySet()))
-                .number("commit_index", index(leader))
+                .number("commit_index", index(leader, view))
                 .number(INDEX_BEFORE, had.index())
                 .with(IDENTITY_CHANGED, had.identityChanged())
                 .with(Figures.STANDS_UNTIL, had.until())
                 .get();
     }
 
-    private static double index(MemberView member) {
-        double committed = member.signals().get(Signal.COMMIT_INDEX);
+    private static double index(MemberView member, ClusterView view) {
+        double committed = committed(member, view);
         double applied = member.signals().get(Signal.APPLIED_INDEX);
         return applied > committed ? applied : committed;
+    }
+
+    /** A log's last index also counts entries that a former leader could not commit, and may discard. */
+    private static double committed(MemberView member, ClusterView view) {
+        return member.signals().get(view.plan().catalogue().has("uncommitted-index") ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
     }
 
     @Override
     public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         Instant now = reading.answeredAt();
-        MemberReading before = member.pageBefore();
-        if (reading.restarted() && before != null && before.signals().has(Signal.COMMIT_INDEX)) {
-            boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
-            former.putIfAbsent(
-                    member.name(),
-                    new FormerIndex(
-                            before.signals().get(Signal.COMMIT_INDEX), now.plus(REPORTED_FOR), identityChanged));
-        }
+        trackRestart(view, member, reading);
         advances.keySet().retainAll(former.keySet());
         if (reading.restarted() || Claim.of(reading.signals()).isFollower()) {
             advances.remove(member.name());
@@ -111,14 +113,31 @@ final class HistoryLost implements Rule {
             advances.merge(member.name(), 1, Integer::sum);
         }
         FormerIndex had = former.get(member.name());
-        if (had != null && (index(member) >= had.index() || now.isAfter(had.until()))) {
+        if (had != null && (index(member, view) >= had.index() || now.isAfter(had.until()))) {
             former.remove(member.name());
+        }
+    }
+
+    /** Without a start time, a lower index after a gap shows the restart. Without a gap, it is {@link HistoryRewritten}. */
+    private void trackRestart(ClusterView view, MemberView member, MemberReading reading) {
+        LastIndex before = last.get(member.name());
+        double index = reading.seen() ? committed(member, view) : Double.NaN;
+        if (before != null && (reading.restarted() || (before.interrupted() && index < before.index()))) {
+            Instant until = reading.answeredAt().plus(REPORTED_FOR);
+            boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
+            former.putIfAbsent(member.name(), new FormerIndex(before.index(), until, identityChanged));
+        }
+        if (!Double.isNaN(index)) {
+            last.put(member.name(), new LastIndex(index, reading.identity(), false));
+        } else if (before != null) {
+            last.put(member.name(), new LastIndex(before.index(), before.identity(), true));
         }
     }
 
     @Override
     public void onPlanChange(WatchPlan changed, Set<String> members) {
         former.keySet().retainAll(members);
+        last.keySet().retainAll(members);
     }
 
     @Override
@@ -132,6 +151,8 @@ final class HistoryLost implements Rule {
             before.texts(MEMBERS).forEach(member -> former.put(member, left));
         }
     }
+
+    private record LastIndex(double index, @Nullable String identity, boolean interrupted) {}
 
     /** What a member had committed before its restart, and until when that is held against it. */
     private record FormerIndex(double index, Instant until, boolean identityChanged) {}

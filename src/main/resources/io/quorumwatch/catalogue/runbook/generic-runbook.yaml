@@ -428,6 +428,21 @@ causes:
         because each can have writes that the others lack.
       action: [{run: pause-writes, of: none}, {stop: none}]
       then: {run: backup, of: all}
+  history-lost:
+    summary: The {term:cluster} came back without entries that it had committed.
+    when: [history-lost]
+    explains: [connectivity, leadership, history]
+    data-at-risk: true
+    before: wrong-group
+    remedy:
+      brief: &keep-all-data Unless you restored it on purpose, stop the clients that write and keep all data of every {term:member}, old and new.
+      step:
+        - *keep-all-data
+        - >-
+          Check that each {term:member} has its original data directory, and that it is mounted (`findmnt`). If not, stop all of them and
+          start them on the original directories, which needs no approval. Only if those are gone, restore a backup.
+      action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
+      then: {inspect: [disk, data], of: voters}
   voter-dropped:
     summary: The member list dropped a majority of its voters, which could elect a leader of their own on their old data.
     proof: Two consecutive member lists.

@@ -23,7 +23,9 @@ recovery:
       preconditions: {voters: member-list, data: peers-json, addresses: member-list}
       steps: [client, peers-json, go-back]
     no-survivor:
-      summary: Fence the old servers, build a new cluster and restore a snapshot into it. Then set the agents' tokens again.
+      summary: >-
+        Fence the old servers, build a new cluster and restore a snapshot into it. Then set the agents' tokens again.
+        Expect the page `history-lost` once the new cluster has a leader, and go on.
       links: {Consul's procedure: "https://developer.hashicorp.com/consul/docs/manage/disaster-recovery/backup-restore"}
 
   steps:

@@ -119,6 +119,7 @@ conditions:
   leader-absent: {warning: 20s, page: 1m, clear-after: 10s}
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
+  history-lost: {availability: affected}
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off

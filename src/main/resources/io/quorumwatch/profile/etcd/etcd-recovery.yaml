@@ -70,8 +70,8 @@ recovery:
         gone, keep {member} stopped and follow the link. If the database is gone, stop {member} and ask for a new plan with it in --lost.
     expect-new-history:
       text: >-
-        Expect the warning `history-lost`, which says that the cluster came back without committed entries. A restore starts the Raft index
-        again even if it loses nothing, so ignore that warning and its step. `quorumwatch status` shows it for up to 15 minutes.
+        Expect the page `history-lost`, which says that the cluster came back without committed entries. A restore starts the Raft index
+        again even if it loses nothing, so ignore its step and go on. `quorumwatch status` shows it for up to 15 minutes.
     compare-running: {for: source, if: leader-changes, steps: [compare-endpoints]}
     compare-endpoints:
       on: others

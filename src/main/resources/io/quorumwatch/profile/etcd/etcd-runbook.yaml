@@ -159,18 +159,13 @@ causes:
       - step: Check the database sizes with `etcdctl endpoint status --cluster -w table`, and raise --quota-backend-bytes if they are expected.
         action: {inspect: data, of: voters}
   history-lost:
-    summary: The cluster came back without entries that it had committed.
-    when: [history-lost]
-    explains: [connectivity, leadership, history]
-    data-at-risk: true
-    before: wrong-group
     remedy:
       - if: [history-lost]
-        brief: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
-        backup: Unless this was intended, stop the clients that write and copy every member's data directory, old and new.
+        brief: Unless you restored it on purpose, stop the clients that write and copy every member's data directory, old and new.
+        backup: Unless you restored it on purpose, stop the clients that write and copy every member's data directory, old and new.
         destructive: >-
           On {host}, check that --data-dir is the original directory and is mounted (`findmnt`), and start all members on their original
-          directories. Only if those are gone, stop all members and restore a backup as
+          directories, which needs no approval. Only if those are gone, stop all members and restore a backup as
           `quorumwatch recover {cluster} --lost MEMBERS` prints.
         action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
         then: [{inspect: [disk, data], of: voters}, {run: restore, of: voters, loses-writes: true}, {restart: voters}]

@@ -23,7 +23,9 @@ recovery:
       preconditions: {voters: member-list, data: peers-json, addresses: member-list}
       steps: [client, peers-json, go-back]
     no-survivor:
-      summary: Fence the old servers, build a new cluster and restore a snapshot into it. Before Nomad 1.9, that also needs the keystore.
+      summary: >-
+        Fence the old servers, build a new cluster and restore a snapshot into it. Before Nomad 1.9, that also needs the keystore.
+        Expect the page `history-lost` once the new cluster has a leader, and go on.
       links: *guide
 
   steps:

@@ -123,6 +123,7 @@ conditions:
   connections-failing: {explains: [member-not-serving, client-check-failing]}
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
+  history-lost: {availability: affected}
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off

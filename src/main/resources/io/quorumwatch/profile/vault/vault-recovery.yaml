@@ -32,7 +32,9 @@ recovery:
       preconditions: {voters: member-list, data: peers-json, addresses: member-list}
       steps: [client, peers-json, go-back]
     no-survivor:
-      summary: Fence the old nodes, initialize a new cluster and force the restore of a snapshot. Unsealing it needs the original keys.
+      summary: >-
+        Fence the old nodes, initialize a new cluster and force the restore of a snapshot. Unsealing it needs the original keys.
+        Expect the page `history-lost` once the new cluster has a leader, and go on.
       links: {Vault's procedure: "https://developer.hashicorp.com/vault/docs/sysadmin/snapshots/restore"}
 
   steps:

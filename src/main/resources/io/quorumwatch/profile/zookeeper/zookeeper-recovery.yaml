@@ -27,7 +27,9 @@ recovery:
       steps: [check-voters, expect-alerts, hold, fence, stop-survivors, check-data, check-log, copy-data, copy-log, start-survivors,
               start-needed, await-needed, add-spare, update-agent, release, go-back]
     no-survivor:
-      summary: Fence the old servers, build a new ensemble and restore the same snapshot on every server.
+      summary: >-
+        Fence the old servers, build a new ensemble and restore the same snapshot on every server.
+        Expect the page `zxid-regressed` once the new ensemble has a leader, and go on.
       links: {ZooKeeper's procedure: "https://zookeeper.apache.org/doc/r3.9.5/zookeeperSnapshotAndRestore.html"}
 
   steps:

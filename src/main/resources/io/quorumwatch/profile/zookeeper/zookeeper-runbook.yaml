@@ -47,21 +47,20 @@ causes:
         - *stop-empty
         - &recover >-
           Clients may have written to {member}. If the original data directories are only unmounted, put them back, and then start all
-          servers; this alert lasts until the servers that kept their data have joined. Otherwise follow
+          servers, which needs no approval. Otherwise follow
           `quorumwatch recover {cluster} --lost MEMBERS`, with every server that has lost its data.
       action: {stop: member}
       then: {run: backup, of: all}
   history-lost:
     summary: The ensemble came back without transactions that it had committed.
     when: [zxid-regressed]
-    explains: [member-down, member-booting, connectivity, leadership, progress]
-    data-at-risk: true
-    before: wrong-group
+    explains: [member-down, member-booting, progress]
     remedy:
       brief: &copy-first >-
-        Unless this was intended, copy the data of every server, and start none: the new leader can overwrite a server that joins.
+        Unless you restored it on purpose, stop the clients that write and copy the data of every server. Start none: the new leader can
+        overwrite a server that joins.
       step: [*copy-first, *recover]
-      action: {run: backup, of: all}
+      action: [{run: pause-writes, of: none}, {run: backup, of: all}]
   file-descriptors-exhausted: {explains: [connections-rejected, file-descriptors-low]}
   disk-stalled: {when: [fsync-stalled]}
   digest-mismatch:

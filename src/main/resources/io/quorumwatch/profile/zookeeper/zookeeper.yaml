@@ -138,10 +138,12 @@ rules:
     concern: member
     value: lacks-data
     above: 0
-    for: {warning: 3s, clear-after: 5s}
+    for: {page: 10s, clear-after: 5s}
     blind-spot: none
     summary: "{member} was elected without data that the ensemble had"
-    description: The leader's zxid has fallen below the last one of a server that has not served since.
+    description: >-
+      The leader's zxid has fallen. The condition lasts while a server that had more has not joined, and otherwise until the old zxid is
+      reached or for 15 minutes. Its end does not mean that the data is back.
   fsync-slow:
     value: {ratio: [{rate: fsync-milliseconds, window: 20s}, {rate: fsyncs, window: 20s}]}
     above: 500

@@ -16,13 +16,14 @@ import org.junit.jupiter.api.Test;
 class EmptyQuorumTest {
 
     private static final long EPOCH = 1L << 32;
+    private static final Instant NOW = Instant.EPOCH;
 
     private final EmptyQuorum quorum = new EmptyQuorum();
 
     @BeforeEach
     void serveAndStop() {
         for (String name : List.of("a", "b", "c")) {
-            quorum.serves(name, 2 * EPOCH + 100, name.equals("c"));
+            quorum.serves(name, 2 * EPOCH + 100, name.equals("c"), NOW);
             quorum.doesNotServe(name, false);
         }
     }
@@ -30,8 +31,8 @@ class EmptyQuorumTest {
     @Test
     void anEmptyLeaderIsFoundUnderANewName() {
         quorum.setMembers(List.of("c", "d", "e"));
-        quorum.serves("d", 0, false);
-        quorum.serves("e", EPOCH, true);
+        quorum.serves("d", 0, false, NOW);
+        quorum.serves("e", EPOCH, true, NOW);
 
         assertThat(quorum.lacksData()).isTrue();
     }
@@ -39,24 +40,24 @@ class EmptyQuorumTest {
     @Test
     void aNewServerThatHasTheDataMayLead() {
         quorum.setMembers(List.of("b", "c", "d"));
-        quorum.serves("d", 3 * EPOCH, true);
+        quorum.serves("d", 3 * EPOCH, true, NOW);
 
         assertThat(quorum.lacksData()).isFalse();
     }
 
     @Test
     void anEmptyFollowerIsNoLoss() {
-        quorum.serves("b", 0, false);
-        quorum.serves("a", 3 * EPOCH, true);
+        quorum.serves("b", 0, false, NOW);
+        quorum.serves("a", 3 * EPOCH, true, NOW);
 
         assertThat(quorum.lacksData()).isFalse();
     }
 
     @Test
     void aRecoveryFromAStaleSurvivorIsNotReported() {
-        quorum.serves("c", 9 * EPOCH, true);
+        quorum.serves("c", 9 * EPOCH, true, NOW);
         quorum.doesNotServe("c", false);
-        quorum.serves("a", 3 * EPOCH, true);
+        quorum.serves("a", 3 * EPOCH, true, NOW);
 
         assertThat(quorum.lacksData()).isFalse();
     }
@@ -64,25 +65,29 @@ class EmptyQuorumTest {
     @Test
     void theLossOutlastsElectionsAndEndsWhenTheOldServerLeads() {
         electAnEmptyLeader();
-        quorum.serves("b", 5 * EPOCH, true);
+        quorum.serves("b", 5 * EPOCH, true, NOW);
         assertThat(quorum.lacksData()).isTrue();
         assertThat(quorum.excludesRunningServer()).isFalse();
 
         quorum.doesNotServe("c", true);
         assertThat(quorum.excludesRunningServer()).isTrue();
 
-        quorum.serves("c", 3 * EPOCH, true);
+        quorum.serves("c", 3 * EPOCH, true, NOW);
         assertThat(quorum.lacksData()).isFalse();
     }
 
     @Test
-    void aRebuiltEnsembleIsHealthyOnceAllHaveJoined() {
+    void theLossIsReportedFor15MinutesOnceAllHaveJoined() {
         electAnEmptyLeader();
-        quorum.serves("c", EPOCH, false);
-        quorum.serves("a", EPOCH, true);
-        quorum.serves("c", EPOCH + 2, false);
+        quorum.serves("c", EPOCH, false, NOW);
+        quorum.serves("a", EPOCH, true, NOW);
+        quorum.serves("c", EPOCH + 2, false, NOW);
         quorum.doesNotServe("c", true);
-        quorum.serves("a", EPOCH + 1, true);
+        quorum.serves("a", EPOCH + 1, true, NOW);
+        assertThat(quorum.lacksData()).isTrue();
+        assertThat(quorum.excludesRunningServer()).isFalse();
+
+        quorum.serves("a", EPOCH + 1, true, NOW.plusSeconds(15 * 60 + 1));
 
         assertThat(quorum.lacksData()).isFalse();
     }
@@ -104,15 +109,28 @@ class EmptyQuorumTest {
                 "regressed",
                 Map.of())));
 
-        resumed.serves("b", 2 * EPOCH, true);
+        resumed.serves("b", 2 * EPOCH, true, NOW);
         assertThat(resumed.lacksData()).isTrue();
 
-        resumed.serves("c", 3 * EPOCH, true);
+        resumed.serves("c", 3 * EPOCH, true, NOW);
         assertThat(resumed.lacksData()).isFalse();
     }
 
+    @Test
+    void serversThatAllReturnEmptyAreReportedUntilTheDataIsBack() {
+        quorum.serves("b", 0, false, NOW);
+        quorum.serves("c", 0, false, NOW);
+        quorum.serves("a", EPOCH, true, NOW);
+        quorum.serves("a", EPOCH + 5, true, NOW.plusSeconds(60));
+        assertThat(quorum.lacksData()).isTrue();
+
+        quorum.serves("c", 3 * EPOCH, true, NOW.plusSeconds(120));
+
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
     private void electAnEmptyLeader() {
-        quorum.serves("a", EPOCH, true);
-        quorum.serves("b", 0, false);
+        quorum.serves("a", EPOCH, true, NOW);
+        quorum.serves("b", 0, false, NOW);
     }
 }

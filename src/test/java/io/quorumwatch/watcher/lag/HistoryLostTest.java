@@ -23,9 +23,9 @@ class HistoryLostTest {
     }
 
     @Test
-    void aClusterThatComesBackEmptyWarnsForAQuarterOfAnHour() {
+    void aClusterThatComesBackEmptyPagesForAQuarterOfAnHour() {
         comeBackWith(8, 1, 2, 3);
-        scene.expectFiring(HISTORY_LOST, Severity.WARNING);
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
         assertThat(scene.verdict(HISTORY_LOST).evidence()).containsEntry("commit_index_before", 50_010L);
         scene.run(14 * 60);
         scene.expect(HISTORY_LOST, VerdictState.FIRING);
@@ -47,7 +47,7 @@ class HistoryLostTest {
         comeBackWith(8, 1, 2, 3);
         scene.agentRestartsWithItsJournal(Duration.ofSeconds(3));
         scene.run(60);
-        scene.expectFiring(HISTORY_LOST, Severity.WARNING);
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
     }
 
     @Test
@@ -74,7 +74,7 @@ class HistoryLostTest {
             scene.actor(member).isKnownAs("other-" + member);
         }
         comeBackWith(8, 1, 2, 3);
-        scene.expectFiring(HISTORY_LOST, Severity.WARNING);
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
         assertThat(scene.verdict(HISTORY_LOST).evidence()).containsEntry("identity_changed", true);
     }
 
