@@ -1,5 +1,6 @@
 package io.quorumwatch;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,6 +78,20 @@ class HealthPortVertxTest {
 
         host.eventually(() -> assertThat(get(probes, "/health")).isEqualTo("503 {\"status\":\"shutting_down\"}"));
         time.await(stopped);
+    }
+
+    @Test
+    void bothPortsKeepAClusterThatTheAgentCannotSeeOnRequest() throws Exception {
+        JsonObject unseen = JsonObject.of("name", "m1", "metrics", host.cluster("kv").getJsonArray("members").getJsonObject(0).getString("metrics"));
+        Agent agent = host.deploy(options(JsonObject.of("listen", "127.0.0.1:0", "health-listen", "127.0.0.1:0"))
+                .addCluster(JsonObject.of("name", "other", "profile", "zksync", "members", JsonArray.of(unseen))));
+        host.eventually(() -> assertThat(get(agent.listen(), "/health/other")).contains("watcher-blind"));
+        time.run(Duration.ofSeconds(90));
+
+        for (String port : List.of(agent.listen(), agent.healthListen())) {
+            assertThat(get(port, "/health/other")).startsWith("503");
+            assertThat(get(port, "/health/other?unknown=keep")).startsWith("200").contains("not_ready").doesNotContain("This route ignores");
+        }
     }
 
     @Test

@@ -92,7 +92,7 @@ final class HealthPages {
         });
     }
 
-    private HealthReport fresh() {
+    HealthReport fresh() {
         HealthReport report = snapshot.report();
         if (report != seen) {
             show(report);

@@ -109,10 +109,11 @@ public final class HealthPort extends VerticleBase {
     private Answer cluster(RoutingContext request) {
         HealthReport report = sources.health().report();
         SortedMap<String, ComponentHealth> components = Aggregate.partOf(report, request.pathParam("cluster"));
-        return components.isEmpty()
-                ? missing(report)
-                : aggregate(
-                        Aggregate.of(components, report.generatedAt(), Map.of()).status());
+        if (components.isEmpty()) {
+            return missing(report);
+        }
+        HealthStatus status = Aggregate.of(components, report.generatedAt(), Map.of()).status();
+        return !shuttingDown && UnknownHealth.keeps(request, report) ? status(200, status.word()) : aggregate(status);
     }
 
     private Answer component(RoutingContext request) {

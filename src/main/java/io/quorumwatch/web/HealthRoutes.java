@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import java.util.List;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,7 @@ record HealthRoutes(HealthPages pages) implements RouteSet {
                 request -> Answer.whenThere(
                         pages.aggregate(Answer.pretty(request)).map(answer -> ProbeQuery.checked(answer, request)),
                         request));
-        RouteSet.probe(
-                router,
-                "/health/:cluster",
-                request -> answer(request, pages.cluster(request.pathParam("cluster"), Answer.pretty(request))));
+        RouteSet.probe(router, "/health/:cluster", this::cluster);
         RouteSet.probe(
                 router,
                 "/health/:cluster/:component",
@@ -26,6 +24,16 @@ record HealthRoutes(HealthPages pages) implements RouteSet {
                         request,
                         pages.component(
                                 request.pathParam("cluster"), request.pathParam("component"), Answer.pretty(request))));
+    }
+
+    private void cluster(RoutingContext request) {
+        Answer answer = pages.cluster(request.pathParam("cluster"), Answer.pretty(request));
+        if (answer == null) {
+            answer(request, null);
+            return;
+        }
+        Answer sent = UnknownHealth.keeps(request, pages.fresh()) ? Answer.json(200, answer.body()) : answer;
+        ProbeQuery.checked(sent, request, List.of(UnknownHealth.KEEP)).to(request.request());
     }
 
     private static void answer(RoutingContext request, @Nullable Answer answer) {

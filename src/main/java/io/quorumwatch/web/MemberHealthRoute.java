@@ -18,7 +18,6 @@ final class MemberHealthRoute implements RouteSet {
 
     static final String PATH = "/health/:cluster/members/:member";
 
-    private static final String KEEP_UNKNOWN = "unknown=keep";
     private static final String DROP_DEGRADED = "degraded=drop";
 
     private final ClusterDirectory clusters;
@@ -34,7 +33,7 @@ final class MemberHealthRoute implements RouteSet {
         RouteSet.probe(
                 router,
                 PATH,
-                request -> ProbeQuery.checked(answer(request), request, List.of(KEEP_UNKNOWN, DROP_DEGRADED))
+                request -> ProbeQuery.checked(answer(request), request, List.of(UnknownHealth.KEEP, DROP_DEGRADED))
                         .to(request.request()));
     }
 
@@ -60,6 +59,6 @@ final class MemberHealthRoute implements RouteSet {
             state = readiness.getOrDefault(MemberReadiness.DEGRADED, state);
         }
         return Serving.SERVING.equals(state)
-                || (Serving.UNKNOWN.state().equals(state) && ProbeQuery.has(request, KEEP_UNKNOWN));
+                || (Serving.UNKNOWN.state().equals(state) && ProbeQuery.has(request, UnknownHealth.KEEP));
     }
 }

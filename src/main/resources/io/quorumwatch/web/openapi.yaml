@@ -44,6 +44,10 @@ paths:
       summary: Health of one cluster, or of the agent
       parameters:
         - {$ref: "#/components/parameters/cluster"}
+        - name: unknown
+          in: query
+          description: With `keep`, the code is 200 if the cluster is `not_ready` only because the agent cannot see it.
+          schema: {enum: [keep]}
         - {$ref: "#/components/parameters/pretty"}
       responses:
         "200": {$ref: "#/components/responses/Health"}
