@@ -526,7 +526,7 @@ class ArchitectureTest {
     void onlyOutputsReadMemberReadiness() {
         noClasses()
                 .that()
-                .haveNameNotMatching(".*\\.(ClusterState|ServingPublisher|ReadinessLogger)")
+                .haveNameNotMatching(".*\\.(ClusterState|ServingPublisher|ReadinessLogger|WrongData)")
                 .should()
                 .callMethod(ClusterState.class, "readiness", String.class, Instant.class)
                 .because(

@@ -1,5 +1,6 @@
 package io.quorumwatch.catalogue;
 
+import io.quorumwatch.bus.Word;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param auxiliaryRoles the roles whose members are deployed several at a time
  * @param dropoutWait how long a voter that responded but did not serve blocks the restart of its peers; zero for the usual wait
  * @param startPause null if members may start under writes
+ * @param wrongData the conditions that take a member out of its readiness route
  * @hidden
  */
 public record Declarations(
@@ -35,7 +37,19 @@ public record Declarations(
         Duration interval,
         Set<String> auxiliaryRoles,
         Duration dropoutWait,
-        @Nullable StartPause startPause) {
+        @Nullable StartPause startPause,
+        Map<String, WrongDataScope> wrongData) {
+
+    /** When a condition proves that its subjects are the ones with the wrong data. */
+    public enum WrongDataScope implements Word {
+        ANY,
+        /** Members compare themselves with the leader, so if most of them differ, the leader may be wrong. */
+        MINORITY;
+
+        public static WrongDataScope read(ProfileNode rule) {
+            return rule.get("wrong-data").oneOf(List.of(values()), ANY);
+        }
+    }
 
     /** While the leader's signal is above 0, writes must pause before a member starts, as the message says. */
     public record StartPause(String signal, String message) {}
@@ -74,7 +88,18 @@ public record Declarations(
                 restartAdvice(files, "pause-writes-for-start")
                         .map(pause -> new StartPause(
                                 pause.get("signal").text(), pause.get("message").text()))
-                        .orElse(null));
+                        .orElse(null),
+                readWrongData(files));
+    }
+
+    private static Map<String, WrongDataScope> readWrongData(List<ProfileNode> files) {
+        Map<String, WrongDataScope> scopes = new HashMap<>();
+        sections(files, "rules").forEach(rules -> rules.entries().forEach((name, rule) -> {
+            if (rule.isMap() && rule.has("wrong-data")) {
+                scopes.put(name, WrongDataScope.read(rule));
+            }
+        }));
+        return Map.copyOf(scopes);
     }
 
     private static Optional<ProfileNode> restartAdvice(List<ProfileNode> files, String key) {

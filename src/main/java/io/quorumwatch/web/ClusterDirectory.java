@@ -75,7 +75,18 @@ final class ClusterDirectory {
             return null;
         }
         JsonObject state = new JsonObject(serving);
-        return state.getJsonObject(MemberReadiness.FIELD, state).getMap();
+        JsonObject readiness = state.getJsonObject(MemberReadiness.FIELD, state);
+        boolean mayGetTraffic = !readiness.containsKey("reason");
+        return mayGetTraffic && hasWrongData(name, member, now) ? WrongData.READINESS : readiness.getMap();
+    }
+
+    private boolean hasWrongData(String name, String member, Instant now) {
+        JsonObject replicated = replicatedSummary(name);
+        if (replicated != null) {
+            return replicated.getJsonArray(ClusterSummary.WRONG_DATA, JsonArray.of()).contains(member);
+        }
+        ClusterSnapshot local = sources.clusters().cluster(name);
+        return local != null && WrongData.members(local, now).contains(member);
     }
 
     /** See {@link HostedApi#members}. */
@@ -164,6 +175,7 @@ final class ClusterDirectory {
                                 .toList());
         json.mergeIn(DeliveryJson.waiting(sources, name, now));
         json.remove(ClusterSummary.BLIND_SPOTS);
+        json.remove(ClusterSummary.WRONG_DATA);
         SummaryTimeline.removeFrom(json);
         return json.getMap();
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import java.util.Set;
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.Figures;
@@ -26,6 +27,7 @@ public final class ClusterSummary {
 
     static final String BLIND_SPOTS = "blind_spots";
     static final String SERVING = "serving";
+    static final String WRONG_DATA = "wrong_data";
 
     private ClusterSummary() {}
 
@@ -38,7 +40,9 @@ public final class ClusterSummary {
         Map<String, Signals> signals = new HashMap<>();
         cluster.members().forEach((name, member) -> signals.put(name, member.signals()));
         List<BlindSpot> missingInputs = BlindSpots.ofVerdicts(cluster.state().plan(), cluster.verdicts(), signals);
+        Set<String> wrongData = WrongData.members(cluster, cluster.at());
         return counts(cluster)
+                .mergeIn(wrongData.isEmpty() ? new JsonObject() : JsonObject.of(WRONG_DATA, new JsonArray(List.copyOf(wrongData))))
                 .mergeIn(SummaryTimeline.encode(cluster.state().timeline()))
                 .put(
                         BLIND_SPOTS,

@@ -942,7 +942,7 @@ components:
       required: [state]
       properties:
         state: {enum: [serving, not-serving, unknown]}
-        reason: {enum: [down, starting, stopping, cut-off, no-leader, stalled, lagging, unhealthy, learner]}
+        reason: {enum: [down, starting, stopping, cut-off, no-leader, stalled, lagging, unhealthy, learner, wrong-data]}
         since: {type: string, format: date-time}
         degraded:
           description: Only in readiness. What is wrong with a member that clients can still use.

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
@@ -132,7 +133,9 @@ final class CatalogueParser {
                 "roles",
                 "scope",
                 "keep-firing",
+                "wrong-data",
                 "needs");
+        var unusedScope = Declarations.WrongDataScope.read(node);
         Condition builtIn = Condition.ofKey(key);
         if (limits.containsKey(key)
                 || (builtIn != null && (builtIn.aboutTheAgent() || !CONCERNS.contains(builtIn.concern())))) {

@@ -364,6 +364,7 @@ rules:
     description: The Replica's last receipt is more than {threshold} seconds older than the Primary's last write.
   replica-data-gap:
     concern: raft
+    wrong-data: any
     for: {warning: 0s, page: 5m}
     summary: "{member} is missing records and serves incomplete reads"
     description: The replication stream started after the last revision that the Replica held. Its revision metrics do not show this.

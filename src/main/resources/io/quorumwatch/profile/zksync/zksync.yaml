@@ -116,6 +116,7 @@ rules:
   data-diverged:
     value: diverged
     above: 0
+    wrong-data: any
     availability: not_ready
     summary: "The data of {member} diverges from the chain"
     description: "Its reorg detector or consistency checker has found a mismatch. The node's own health check still returns 200."

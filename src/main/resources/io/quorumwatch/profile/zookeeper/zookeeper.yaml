@@ -165,6 +165,7 @@ rules:
     concern: raft
     value: digest-mismatches
     above: 0
+    wrong-data: minority
     for: {page: 0s}
     summary: "the data of {member} differs from the leader's"
     description: The digest of its data tree did not match that of a transaction or snapshot. It keeps serving clients.
