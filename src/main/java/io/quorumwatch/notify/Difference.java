@@ -83,6 +83,9 @@ record Difference(NewsRule rule, Alert alert, Statement kind, String key) {
         if (begins(Statement.CAUSE)) {
             return returns() && !(news().stillSays(Statement.OUTAGE) && !news().lastSaid(Statement.CAUSE));
         }
+        if (begins(Statement.NOT_PROVEN)) {
+            return forPeople() && !isFirst() && returns();
+        }
         return returns() && (follows(Statement.MEMBER) || follows(Statement.UNEXPLAINED) || follows(Statement.ACTION));
     }
 

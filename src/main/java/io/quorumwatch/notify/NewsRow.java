@@ -130,7 +130,7 @@ public enum NewsRow implements Reason {
 
     SERVICE_IN_DOUBT(
             "There is no proof that the cluster serves, which is news if it outlasts an election.",
-            it -> it.begins(Statement.NOT_PROVEN) && (it.isFirst() || !it.forPeople()),
+            it -> it.begins(Statement.NOT_PROVEN),
             RowWait.of(CONFIRMATION)),
 
     NEW_SYMPTOM(
