@@ -55,7 +55,8 @@ final class ReadinessRules {
             boolean cutOff = new Symptoms(cluster, member, now).othersHaveLeader();
             return new Serving(cutOff ? Reason.CUT_OFF : Reason.NO_LEADER, history.detachedSince());
         }
-        if (member.signals().isTrue(SelfReport.ENTRIES_WAITING)) {
+        if (member.signals().isTrue(SelfReport.ENTRIES_WAITING)
+                || (has(FORWARDS) && StuckLeader.withWaitingWrites(cluster, now) != null)) {
             return new Serving(Reason.STALLED, null);
         }
         for (CheckFailure failure : member.checkFailures()) {

@@ -33,11 +33,12 @@ record ServingHistory(
         Stability stability,
         Progress progress,
         Tenure tenure,
+        WriteAttempts attempts,
         @Nullable Instant detachedSince,
         @Nullable Instant unhealthySince,
         boolean rejectsWrites) {
 
-    static final ServingHistory NONE = new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE);
+    static final ServingHistory NONE = new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE, WriteAttempts.NONE);
 
     /** A usual timeout of a client's request. */
     static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);
@@ -48,8 +49,8 @@ record ServingHistory(
     private static final Set<Reason> DROPOUTS =
             EnumSet.of(Reason.CUT_OFF, Reason.STALLED, Reason.LAGGING, Reason.UNHEALTHY);
 
-    private ServingHistory(Serving serving, Stability stability, Progress progress) {
-        this(serving, stability, progress, Tenure.NONE, null, null, false);
+    private ServingHistory(Serving serving, Stability stability, Progress progress, WriteAttempts attempts) {
+        this(serving, stability, progress, Tenure.NONE, attempts, null, null, false);
     }
 
     /** Whether the member serves, and its latest scrape showed no symptom at all. */
@@ -91,12 +92,12 @@ record ServingHistory(
         boolean gone = member.reachability(now) == Reachability.REFUSED;
         Stability after = stability.withInterruption(
                 !gone && (stability.interrupted() || serving.serves() || serving.reason() == Reason.STARTING));
-        return new ServingHistory(next, after, Progress.STARTED);
+        return new ServingHistory(next, after, Progress.STARTED, gone ? WriteAttempts.NONE : attempts);
     }
 
     private ServingHistory restarted(Instant now) {
         Serving starting = new Serving(Reason.STARTING, now);
-        return new ServingHistory(starting, Stability.STABLE, Progress.STARTED);
+        return new ServingHistory(starting, Stability.STABLE, Progress.STARTED, WriteAttempts.NONE);
     }
 
     private ServingHistory scraped(ClusterState cluster, ObservedMember member, Symptoms symptoms, Instant now) {
@@ -112,6 +113,7 @@ record ServingHistory(
                 progress.with(
                         member.index(), symptoms.wantedIndex(), now, deadline(cluster.plan()), prompt(cluster.plan())),
                 led,
+                attempts.with(member, now),
                 Instants.since(served ? null : detachedSince, detached, now),
                 Instants.since(
                         unhealthySince,
@@ -135,6 +137,7 @@ record ServingHistory(
                 after,
                 observed.progress,
                 led,
+                observed.attempts,
                 observed.detachedSince,
                 observed.unhealthySince,
                 observed.rejectsWrites);
@@ -180,6 +183,9 @@ record ServingHistory(
         }
         if (hasLasted(detachedSince, CLIENT_TIMEOUT, cluster, now)) {
             return new Serving(symptoms.othersHaveLeader() ? Reason.CUT_OFF : Reason.NO_LEADER, detachedSince);
+        }
+        if (detachedSince == null && attempts.areStuck()) {
+            return new Serving(Reason.STALLED, attempts.movedAt());
         }
         if (detachedSince == null && symptoms.reportsStall()) {
             return new Serving(Reason.STALLED, now);

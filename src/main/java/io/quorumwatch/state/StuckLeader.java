@@ -6,7 +6,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a leader that applies nothing while committed entries wait, or that reports an overdue proposal. Where the leader replies to a client
+ * Finds a leader that applies nothing while committed entries wait, that reports an overdue proposal, or that commits none of its writes.
+ * Where the leader replies to a client
  * only after it has applied the entry, that is an outage, even if every write still commits and the followers still advance.
  */
 public final class StuckLeader {
@@ -38,7 +39,7 @@ public final class StuckLeader {
                     || cluster.claimants().stream().anyMatch(other -> !other.equals(member) && other.up())) {
                 return false;
             }
-            return !member.up() || (member.index() == index && hasCommittedBeyond(cluster, index));
+            return !member.up() || (member.index() == index && (hasCommittedBeyond(cluster, index) || cluster.servingHistory(leader).attempts().areStuck()));
         }
     }
 
@@ -48,6 +49,12 @@ public final class StuckLeader {
     public static @Nullable ObservedMember of(ClusterState cluster, Instant now) {
         ObservedMember leader = cluster.soleLeader(now);
         return leader != null && isStuck(cluster, leader) ? leader : null;
+    }
+
+    /** Returns the sole leader if it keeps receiving writes and commits none, and otherwise null. */
+    public static @Nullable ObservedMember withWaitingWrites(ClusterState cluster, Instant now) {
+        ObservedMember leader = of(cluster, now);
+        return leader != null && cluster.servingHistory(leader.name()).attempts().areStuck() ? leader : null;
     }
 
     /** Whether this leader fails the clients of the whole group, however well its followers work. */
@@ -63,7 +70,7 @@ public final class StuckLeader {
                 && !StalledStandbys.blocking(cluster, leader, last.answeredAt()).isEmpty()) {
             return true;
         }
-        if (SelfReport.hasOverdueProposal(cluster.plan(), leader)) {
+        if (SelfReport.hasOverdueProposal(cluster.plan(), leader) || history.attempts().areStuck()) {
             return history.isAttached();
         }
         return repliesToClients(cluster)

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.state.StuckLeader;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -12,13 +13,20 @@ import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A leader that keeps its followers, so that they elect no other, but answers neither the agent nor the requests that they forward. */
+/** A leader that keeps its followers, so that they elect no other, but commits no write, or answers neither the agent nor the requests that they forward. */
 final class StuckLeaderDiagnosis implements Diagnosis {
 
     private static final String STUCK = "leader-stuck";
+    private static final String WRITES_STUCK = "writes-stuck";
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
+        ObservedMember waiting = StuckLeader.withWaitingWrites(file.state(), now);
+        MemberCase responding = waiting == null || !waiting.up() ? null : file.member(waiting.name());
+        if (responding != null) {
+            Fact evidence = Fact.observed(() -> responding.name() + " has kept receiving writes, and its index has not moved");
+            return List.of(Hypothesis.proven(WRITES_STUCK, responding.name(), List.of(evidence), () -> Step.of(WRITES_STUCK, responding)));
+        }
         MemberCase leader = stuckLeader(file, now);
         return leader == null
                 ? List.of()

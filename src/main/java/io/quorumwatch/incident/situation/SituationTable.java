@@ -71,8 +71,8 @@ public final class SituationTable {
             row("members-needed", "Service needs members that have stopped", Scene::neededMembers),
             row(
                     "leader-stuck",
-                    "The leader keeps its followers, but responds to no request",
-                    s -> s.proven("leader-stuck")));
+                    "The leader keeps its followers, but responds to no request or commits no write",
+                    s -> s.proven("leader-stuck", "writes-stuck")));
 
     private static final List<Row> RESTORE_MEMBERS = List.of(
             row("fenced", "A second leader, or a voter of a dropped majority, must stay stopped", Scene::fenced)

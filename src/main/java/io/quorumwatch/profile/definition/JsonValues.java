@@ -51,7 +51,8 @@ final class JsonValues {
 
     private static double epochSeconds(String text) {
         try {
-            return OffsetDateTime.parse(text.replaceFirst(" ", "T")).toInstant().toEpochMilli() / 1e3;
+            // Go prints a time in UTC with both its offset and its zone.
+            return OffsetDateTime.parse(text.replace(" +0000 UTC", "Z").replaceFirst(" ", "T")).toInstant().toEpochMilli() / 1e3;
         } catch (DateTimeParseException notATime) {
             return Double.NaN;
         }

@@ -96,11 +96,13 @@ final class RequestParser {
 
     private static JsonRequest.Keep keep(ProfileNode node) {
         node.allowOnly("list", "containing");
-        String list = node.get("list").text();
-        if (!list.matches("/[^/~]+")) {
+        List<String> lists = node.get("list").nonEmpty().texts();
+        if (!lists.stream().allMatch(list -> list.matches("/[^/~]+"))) {
             throw node.get("list").invalid("a pointer to a top-level list, such as /Samples");
         }
-        return new JsonRequest.Keep(list.substring(1), node.get("containing").text());
+        return new JsonRequest.Keep(
+                lists.stream().map(list -> list.substring(1)).collect(Collectors.toUnmodifiableSet()),
+                node.get("containing").text());
     }
 
     /** The {@code port} of a mapping; 0 if it has none. */

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/** Reduces a JSON object, as it arrives, to the matching items of one list. It holds only those and the current item. */
+/** Reduces a JSON object, as it arrives, to its texts and the matching items of some lists. It holds only those and the current item. */
 public final class JsonListFilter extends JsonPageParser {
 
     private static final JsonFactory JSON = new JsonFactory();
@@ -49,19 +49,26 @@ public final class JsonListFilter extends JsonPageParser {
         } else if (result != null && depth() == 1 && token.isStructEnd()) {
             // This also ends the object.
             result.json().close();
-        } else if (result != null && keep.list().equals(field(1))) {
+        } else if (result != null && field(1) != null && keep.lists().contains(field(1))) {
             readList(token, from, result);
+        } else if (result != null && depth() == 1 && token == JsonToken.VALUE_STRING && field(1) != null) {
+            result.json().writeStringField(field(1), from.getText());
+            checkSize(result);
         }
     }
 
     private void readList(JsonToken token, JsonParser from, Output list) throws IOException {
         if (depth() < ITEM_DEPTH && token == JsonToken.START_ARRAY) {
-            list.json().writeArrayFieldStart(keep.list());
+            list.json().writeArrayFieldStart(field(1));
         } else if (depth() < ITEM_DEPTH && token == JsonToken.END_ARRAY) {
             list.json().writeEndArray();
         } else if (depth() >= ITEM_DEPTH && list.json().getOutputContext().inArray()) {
             readItem(token, from, list);
         }
+        checkSize(list);
+    }
+
+    private void checkSize(Output list) {
         if (list.length() + (item == null ? 0 : item.length()) > JsonRequest.MAX_BODY_BYTES) {
             exceed(
                     ScrapeFailure.TOO_LARGE,

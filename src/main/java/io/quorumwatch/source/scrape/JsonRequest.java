@@ -43,8 +43,8 @@ public record JsonRequest(
     /** The size limit of a response of which only a part is kept. */
     public static final int MAX_FILTERED_BYTES = 32 * 1024 * 1024;
 
-    /** Selects the items of a top-level list that have a text field containing the given text. */
-    public record Keep(String list, String containing) {}
+    /** Selects the top-level texts, and the items of some top-level lists that have a text field containing the given text. */
+    public record Keep(Set<String> lists, String containing) {}
 
     /**
      * The request is sent at most once for each change of a field.

@@ -33,6 +33,7 @@ members-crashing: several {term:members} restarted repeatedly
 member-stopped: "{subjects} {has} stopped"
 member-frozen: "{subjects} {is} unresponsive"
 member-starved: "{subjects} {is} responding late or not at all"
+writes-stuck: the {term:leader} {subjects} {is} not committing writes
 leader-stuck: "{subjects} {is} stuck as the {term:leader}"
 leader-interrupted: "{subjects} {has} lost all its {term:followers} repeatedly"
 member-restarted: "{subjects} {has} restarted"

@@ -14,7 +14,7 @@ requests:
   # Forwarded to the leader. Without one it blocks for 7 s.
   autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s}
   # Summarizes the last 10 s.
-  metrics: {path: /v1/agent/metrics, every: 10s}
+  metrics: {path: /v1/agent/metrics, every: 10s, keep: {list: [/Samples, /Counters], containing: .raft.}}
   # Needs no token, so a server that has lost the cluster's tokens still responds.
   peers: {path: /v1/status/peers, every: 5s}
 
@@ -67,6 +67,9 @@ signals:
     - request: metrics
       query: "max(Samples[?ends_with(Name, '.raft.leader.dispatchLog') || ends_with(Name, '.raft.rpc.appendEntries.storeLogs')].Mean)"
       missing: 0
+  # The writes that reached Raft in the last finished period, and that period's start.
+  write-attempts: [{request: metrics, query: "sum(Counters[?ends_with(Name, '.raft.apply')].Count)", only-when-leading: true, by-one-member: true}]
+  write-attempts-period: [{request: metrics, field: /Timestamp, only-when-leading: true, by-one-member: true}]
   alone:
     - {request: peers, query: 'length(@) == `1` && "$self".Stats.raft.state == `"Leader"`'}
     - {request: peers, query: "length(@) == `1`"}
@@ -120,7 +123,7 @@ conditions:
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
   history-lost: {availability: affected}
-  # No signal shows heartbeats, elections or waiting writes.
+  # No signal shows heartbeats, elections or how many writes wait.
   member-hung: off
   election-fruitless: off
   commit-frozen: off

@@ -15,7 +15,7 @@ requests:
   # Forwarded to the leader. Without one it blocks for 5 s.
   autopilot: {path: /v1/operator/autopilot/health, statuses: [200, 429], every: 2s, denied: *rejected}
   # Summarizes the last 10 s. The leader adds seven gauges for each task group.
-  metrics: {path: /v1/metrics, every: 10s, keep: {list: /Samples, containing: .raft.}, denied: *rejected}
+  metrics: {path: /v1/metrics, every: 10s, keep: {list: [/Samples, /Counters], containing: .raft.}, denied: *rejected}
   scheduler: {path: "/v1/operator/scheduler/configuration?stale", every: 10s, denied: *rejected}
   # Needs no token, so a server that has lost the cluster's tokens still responds.
   peers: {path: "/v1/status/peers?stale", every: 5s, denied: *rejected}
@@ -42,7 +42,7 @@ checks:
     denied: *rejected
     failed: *unavailable
     hint: Give the token the capability `destroy` on the variable quorumwatch/check in the default namespace.
-    blind-spot: a leader whose disk hangs goes unnoticed
+    blind-spot: a leader whose disk hangs is noticed only while clients keep writing
 
 parameters:
   # Nomad draws it from between 1 s and 2 s, times raft_multiplier.
@@ -71,6 +71,9 @@ signals:
     - request: metrics
       query: "max(Samples[?ends_with(Name, '.raft.leader.dispatchLog') || ends_with(Name, '.raft.rpc.appendEntries.storeLogs')].Mean)"
       missing: 0
+  # The writes that reached Raft in the last finished period, and that period's start.
+  write-attempts: [{request: metrics, query: "sum(Counters[?ends_with(Name, '.raft.apply')].Count)", only-when-leading: true, by-one-member: true}]
+  write-attempts-period: [{request: metrics, field: /Timestamp, only-when-leading: true, by-one-member: true}]
   alone:
     - {request: peers, query: 'length(@) == `1` && "$self".stats.raft.state == `"Leader"`'}
     - {request: peers, query: "length(@) == `1`"}
@@ -124,7 +127,7 @@ conditions:
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
   history-lost: {availability: affected}
-  # No signal shows heartbeats, elections or waiting writes.
+  # No signal shows heartbeats, elections or how many writes wait.
   member-hung: off
   election-fruitless: off
   commit-frozen: off

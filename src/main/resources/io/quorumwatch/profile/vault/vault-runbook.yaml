@@ -8,6 +8,7 @@ symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
 
 causes:
+  writes-stuck: {explains: [requests-stuck]}
   split-brain:
     summary: Two sides accept writes independently, so their data diverges.
     when: [own-cluster]

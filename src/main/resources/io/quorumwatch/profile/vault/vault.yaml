@@ -48,7 +48,7 @@ checks:
     skipped: [307]
     needs-credentials: true
     hint: Use a service token whose policy grants create and update on cubbyhole/quorumwatch.
-    blind-spot: a leader whose disk hangs can keep its health at 200
+    blind-spot: a leader whose disk hangs is noticed only while clients keep writing
 
 parameters:
   # Vault draws it from between 1 s and 2 s, times performance_multiplier, which is 5 by default.
@@ -95,6 +95,8 @@ signals:
   # They appear with the first write.
   log-writes: [{metrics: [vault_raft_leader_dispatchLog_count, vault_raft_rpc_appendEntries_storeLogs_count], how: sum, by-one-member: true}]
   log-write-milliseconds: [{metrics: [vault_raft_leader_dispatchLog_sum, vault_raft_rpc_appendEntries_storeLogs_sum], how: sum, by-one-member: true}]
+  # The writes that have reached Raft, whether or not they commit.
+  write-attempts: [{metrics: [vault_raft_apply], how: sum, only-when-leading: true, by-one-member: true}]
   audits: [{metrics: [vault_audit_log_request_count], how: sum, by-one-member: true}]
   audit-milliseconds: [{metrics: [vault_audit_log_request_sum], how: sum, by-one-member: true}]
   audit-device-failures:
@@ -158,7 +160,7 @@ conditions:
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
   history-lost: {availability: affected}
-  # No signal shows heartbeats, elections or waiting writes.
+  # No signal shows heartbeats, elections or how many writes wait.
   member-hung: off
   election-fruitless: off
   commit-frozen: off

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonListFilterTest {
 
-    private final JsonListFilter filter = new JsonListFilter(new JsonRequest.Keep("list", "yes"));
+    private final JsonListFilter filter = new JsonListFilter(new JsonRequest.Keep(Set.of("list", "more"), "yes"));
 
     @Test
     void keepsTheMatchingItemsHoweverTheBodyIsSplit() {
@@ -33,6 +34,12 @@ class JsonListFilterTest {
     @ValueSource(strings = {"{}", "[]", "{'list':null}", "{'list':{'a':{'name':'yes'}}}"})
     void aMissingListDoesNotBecomeAnEmptyOne(String body) {
         assertThat(read(body, 3)).isEqualTo("{}");
+    }
+
+    @Test
+    void keepsSeveralListsAndTheTopLevelTexts() {
+        assertThat(read("{'time':'now','list':[{'a':'yes'}],'other':['x',{'a':'yes'}],'more':[{'a':'no'},{'b':'yes'}]}", 3))
+                .isEqualTo("{'time':'now','list':[{'a':'yes'}],'more':[{'b':'yes'}]}");
     }
 
     @Test

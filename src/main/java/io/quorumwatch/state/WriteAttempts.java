@@ -1,0 +1,61 @@
+package io.quorumwatch.state;
+
+import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Signals;
+import java.time.Duration;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the periods in which a leader has received writes since its index last moved. One such period may be a single write, or a transfer
+ * of leadership. Blocked clients stop trying, so only progress, another term or the loss of the role ends the count. Immutable.
+ *
+ * @param movedAt the first scrape that showed this index
+ * @param countedAt when the latest period was counted
+ */
+record WriteAttempts(double index, double term, Instant movedAt, int periods, Instant countedAt) {
+
+    static final WriteAttempts NONE = new WriteAttempts(Double.NaN, Double.NaN, Instant.MIN, 0, Instant.MIN);
+
+    /** A counter, unless the member also reports {@link #PERIOD_START}. Then it covers only the last finished period. */
+    private static final String ATTEMPTS = "write-attempts";
+
+    private static final String PERIOD_START = "write-attempts-period";
+    private static final Duration PERIOD = Duration.ofSeconds(10);
+
+    boolean areStuck() {
+        return periods >= 2;
+    }
+
+    /** Returns the count after a successful scrape. */
+    WriteAttempts with(ObservedMember member, Instant now) {
+        Signals signals = member.signals();
+        if (!signals.isTrue(Signal.LEADS) || (Double.isNaN(index) && !signals.has(ATTEMPTS))) {
+            return NONE;
+        }
+        double currentTerm = signals.has(Signal.TERM) ? signals.get(Signal.TERM) : term;
+        if (member.index() != index || currentTerm > term) {
+            return new WriteAttempts(member.index(), currentTerm, now, 0, Instant.MIN);
+        }
+        return !areStuck() && showsNewPeriod(signals, member.previousSuccess(), now)
+                ? new WriteAttempts(index, currentTerm, movedAt, periods + 1, now)
+                : new WriteAttempts(index, currentTerm, movedAt, periods, countedAt);
+    }
+
+    private boolean showsNewPeriod(Signals signals, @Nullable MemberReading previous, Instant now) {
+        if (previous == null) {
+            return false;
+        }
+        if (signals.has(PERIOD_START)) {
+            // A new summary was read after the previous scrape, and its period began up to two periods before that.
+            return signals.get(ATTEMPTS) > 0
+                    && signals.get(PERIOD_START) > previous.signals().get(PERIOD_START)
+                    && !previous.answeredAt().isBefore(movedAt.plus(PERIOD.multipliedBy(2)));
+        }
+        Instant earliest = periods == 0 ? movedAt : countedAt.plus(PERIOD);
+        return signals.get(ATTEMPTS) > previous.signals().get(ATTEMPTS)
+                && !previous.answeredAt().isBefore(earliest)
+                && (periods == 0 || !now.isBefore(movedAt.plus(PERIOD.multipliedBy(2))));
+    }
+}
