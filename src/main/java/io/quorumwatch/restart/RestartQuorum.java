@@ -1,5 +1,6 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.state.Departures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
@@ -371,6 +372,7 @@ final class RestartQuorum {
         return voter.up()
                 && !voter.signals().isTrue(Signal.LEARNER)
                 && SelfReport.transition(voter) == null
+                && !voter.signals().isTrue(Departures.LEAVING)
                 && PARTICIPATING_ROLES.contains(role(voter));
     }
 
