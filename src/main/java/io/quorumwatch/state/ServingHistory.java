@@ -127,7 +127,7 @@ record ServingHistory(
         Stability after;
         if (next.serves()) {
             after = stability.serving(now);
-        } else if (dropsOut && serving.serves()) {
+        } else if (dropsOut && serving.serves() && !observed.isDetachedSinceElection(cluster)) {
             after = stability.withWitnessedInterruption();
         } else {
             after = stability.withInterruption(stability.interrupted() || dropsOut);
@@ -141,6 +141,11 @@ record ServingHistory(
                 observed.detachedSince,
                 observed.unhealthySince,
                 observed.rejectsWrites);
+    }
+
+    /** Whether it has not had a leader since the latest election, as while it synchronizes with the winner. */
+    private boolean isDetachedSinceElection(ClusterState cluster) {
+        return detachedSince != null && !cluster.lastElection().isBefore(detachedSince);
     }
 
     private boolean hadStarted() {
