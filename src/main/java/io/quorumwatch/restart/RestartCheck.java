@@ -54,6 +54,7 @@ final class RestartCheck {
                         .or(this::checkCutOffReader)
                         .or(this::checkLoopback)
                         .or(new FailingGateways(restart, composer)::check)
+                        .or(this::checkStandIns)
                         .or(this::checkScans)
                         .orElse(advice)
                 : advice;
@@ -87,6 +88,22 @@ final class RestartCheck {
         return new LoopbackAddress(state, target, quorum.voters(), now)
                 .refusal()
                 .map(message -> composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), message));
+    }
+
+    /** A node that serves can still lack what the target has. */
+    private Optional<RestartAdvice> checkStandIns() {
+        if (state.serving(target.name(), now).fails()) {
+            return Optional.empty();
+        }
+        StandIns standIns = new StandIns(state, target, now);
+        List<String> old = names(standIns.withOldHeads(), member -> true);
+        if (!old.isEmpty()) {
+            return Optional.of(composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), text.oldHeads(old)).endingByItself());
+        }
+        List<String> lacking = names(standIns.withUncheckedBlocks(), member -> true);
+        return lacking.isEmpty()
+                ? Optional.empty()
+                : Optional.of(composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), text.uncheckedBlocks(lacking)));
     }
 
     /** This refusal ends by itself, so it comes last and hides none that lasts. */

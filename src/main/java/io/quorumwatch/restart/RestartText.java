@@ -173,6 +173,21 @@ final class RestartText {
                 + target.name() + ". This ends when another node of its chain has caught up.";
     }
 
+    String oldHeads(List<String> behind) {
+        return "The head of " + Prose.list(behind) + " is much older than that of " + target.name()
+                + ", so clients would get old data without it. This ends when another node of its chain has caught up.";
+    }
+
+    String uncheckedBlocks(List<String> lacking) {
+        return "Some blocks could be checked through " + target.name() + ", but not through " + Prose.list(lacking)
+                + ". This ends when another node of its chain serves those blocks. If they are pruned for good, restart without approval.";
+    }
+
+    String indispensable() {
+        return target.name() + " has so much of the voting weight that the others are no quorum, so service stops while it restarts."
+                + " Plan for that interruption first, and restart it without approval.";
+    }
+
     String sharedId() {
         return target.name()
                 + " leads under a member id that another process also has, and a restart does not join them."

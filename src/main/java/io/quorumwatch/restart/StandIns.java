@@ -1,5 +1,6 @@
 package io.quorumwatch.restart;
 
+import java.util.function.Predicate;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Limit;
@@ -16,6 +17,8 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
 
     /** Longer than a scan of messages trails a healthy node. */
     private static final double MIN_UNREAD_SECONDS = 30;
+
+    private static final String UNCHECKED = "blocks-unchecked";
 
     /** A member whose shard is unknown may belong to the target's. */
     List<ObservedMember> all() {
@@ -47,6 +50,25 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
                 && members.stream()
                         .allMatch(member -> member.current(Signal.MESSAGES_UNREAD) > behind
                                 || (trailsItsReturn(member) && !trailsItsReturn(target)));
+    }
+
+    /** Those that serve, if each of them has a much older head than the target; otherwise none. */
+    List<ObservedMember> withOldHeads() {
+        return ifAll(this::hasOldHead);
+    }
+
+    /** Those that serve, if none is current and has had all blocks checked, as the target has; otherwise none. */
+    List<ObservedMember> withUncheckedBlocks() {
+        return ifAll(member -> hasOldHead(member) || (member.signals().get(UNCHECKED) > 0 && target.signals().get(UNCHECKED) == 0));
+    }
+
+    private boolean hasOldHead(ObservedMember member) {
+        return member.current(Signal.HEAD_AGE) - target.current(Signal.HEAD_AGE) > state.plan().limit(Limit.HEAD_AGE_SECONDS);
+    }
+
+    private List<ObservedMember> ifAll(Predicate<ObservedMember> fault) {
+        List<ObservedMember> members = serving();
+        return members.stream().allMatch(fault) ? members : List.of();
     }
 
     /** Whether its scan has read no new block since the member returned. It may never do so. */

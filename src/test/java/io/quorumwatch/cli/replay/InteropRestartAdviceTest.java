@@ -55,6 +55,37 @@ class InteropRestartAdviceTest {
         assertThat(facts(cluster, "m0").safe()).isTrue();
     }
 
+    @Test
+    void aNodeWithAnOldHeadStandsInOnlyForAnotherWithOne() {
+        SignalCluster cluster = twoNodesOfOneChain();
+        cluster.member(0).set("head-age", 2);
+        cluster.member(1).set("head-age", 100);
+        cluster.run(4);
+
+        assertThat(facts(cluster, "m0").explanation()).contains("The head of m1 is much older");
+        assertThat(facts(cluster, "m0").passing()).isTrue();
+        assertThat(facts(cluster, "m1").safe()).isTrue();
+
+        cluster.member(0).set("head-age", 100);
+        cluster.run(4);
+        assertThat(facts(cluster, "m0").safe()).isTrue();
+    }
+
+    @Test
+    void aNodeWithUncheckedBlocksStandsInOnlyForAnotherWithSome() {
+        SignalCluster cluster = twoNodesOfOneChain();
+        cluster.member(0).set("blocks-unchecked", 0);
+        cluster.member(1).set("blocks-unchecked", 40);
+        cluster.run(4);
+
+        assertThat(facts(cluster, "m0").explanation()).contains("but not through m1", "without approval");
+        assertThat(facts(cluster, "m1").safe()).isTrue();
+
+        cluster.member(0).set("blocks-unchecked", 5);
+        cluster.run(4);
+        assertThat(facts(cluster, "m0").safe()).isTrue();
+    }
+
     /** After a short restart, a node whose calls for logs hang is not yet behind by the usual limit. */
     @Test
     void aRestartedNodeStandsInOnlyOnceItsScanHasPassedTheRestart() {
