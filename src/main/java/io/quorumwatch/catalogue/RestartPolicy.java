@@ -69,9 +69,10 @@ public record RestartPolicy(
      * @param roles the roles that it applies to; empty for all
      * @param signal if not null, it applies only while this signal of the member is above the threshold
      * @param outage whether the cluster serves no clients while the member is down
+     * @param unlessKnown if not null, it does not apply while every responding voter reports this signal
      */
     public record Warning(
-            Set<String> roles, @Nullable String signal, Threshold above, String message, boolean outage) {}
+            Set<String> roles, @Nullable String signal, Threshold above, String message, boolean outage, @Nullable String unlessKnown) {}
 
     /**
      * The reads that a member answers while its cluster has no leader.
@@ -186,7 +187,7 @@ public record RestartPolicy(
             ignored.addAll(conditions(section.get("ignore"), catalogue));
             refusals.addAll(refusals(section.get("refuse"), catalogue));
             for (ProfileNode item : section.get("warn").items()) {
-                item.allowOnly("roles", "signal", "above", "message", "outage");
+                item.allowOnly("roles", "signal", "above", "message", "outage", "unless-known");
                 warnings.add(new Warning(
                         item.has("roles")
                                 ? Set.copyOf(item.get("roles").nonEmpty().texts())
@@ -194,7 +195,8 @@ public record RestartPolicy(
                         item.has("signal") || item.has("above") ? signal(item.get("signal"), catalogue) : null,
                         threshold(item.get("above"), catalogue),
                         item.get("message").text(),
-                        item.has("outage") && item.get("outage").flag()));
+                        item.has("outage") && item.get("outage").flag(),
+ item.has("unless-known") ? signal(item.get("unless-known"), catalogue) : null));
             }
             section.get("repair").items().forEach(item -> repairs.add(repair(item, catalogue)));
             validateDeclarations(section, catalogue);

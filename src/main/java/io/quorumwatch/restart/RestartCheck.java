@@ -1,5 +1,6 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.Signals;
 import static io.quorumwatch.restart.RestartCase.names;
 
 import io.quorumwatch.bus.MemberReading;
@@ -54,6 +55,7 @@ final class RestartCheck {
                         .or(this::checkCutOffReader)
                         .or(this::checkLoopback)
                         .or(new FailingGateways(restart, composer)::check)
+                        .or(this::checkWeights)
                         .or(this::checkStandIns)
                         .or(this::checkScans)
                         .orElse(advice)
@@ -88,6 +90,16 @@ final class RestartCheck {
         return new LoopbackAddress(state, target, quorum.voters(), now)
                 .refusal()
                 .map(message -> composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), message));
+    }
+
+    /** In an outage, or if the target does not serve, its weight holds up nothing. */
+    private Optional<RestartAdvice> checkWeights() {
+        List<Signals> remaining = quorum.serving().stream().map(ObservedMember::signals).toList();
+        if (!state.service(now).serves() || state.serving(target.name(), now).fails() || !WeightedVotes.areNoQuorum(remaining)) {
+            return Optional.empty();
+        }
+        return Optional.of(composer.advice(Reason.MAJORITY_AT_RISK, List.of(target.name()),
+                remaining.size() + 1 == quorum.votes() ? text.indispensable() : text.weightAtRisk()));
     }
 
     /** A node that serves can still lack what the target has. */

@@ -188,6 +188,11 @@ final class RestartText {
                 + " Plan for that interruption first, and restart it without approval.";
     }
 
+    String weightAtRisk() {
+        return "By their weights and groups, the voters that serve are no quorum without " + target.name()
+                + ". This ends when enough others serve: restore one, or plan for an interruption and restart it without approval.";
+    }
+
     String sharedId() {
         return target.name()
                 + " leads under a member id that another process also has, and a restart does not join them."

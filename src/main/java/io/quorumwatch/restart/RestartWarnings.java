@@ -77,11 +77,18 @@ record RestartWarnings(
                 // A silent member may have lost the role for which its restart would be an outage.
                 .filter(warning -> target.up() || warning.signal() == null || !warning.outage())
                 .filter(warning -> !warning.outage() || !repairs.isNeededFor(RestartPolicy.Fault.STALE_ELECTOR))
+                .filter(warning -> warning.unlessKnown() == null || !isKnown(warning.unlessKnown()))
                 .filter(warning -> warning.roles().isEmpty()
                         || warning.roles().contains(target.config().role()))
                 .filter(warning -> warning.signal() == null
                         || target.signals().get(warning.signal())
                                 > warning.above().in(state.plan()));
+    }
+
+    private boolean isKnown(String signal) {
+        return state.members().stream()
+                .filter(member -> member.up() && state.membership().voters().contains(member.name()))
+                .allMatch(member -> member.signals().has(signal));
     }
 
     private RestartPolicy policy() {

@@ -15,20 +15,26 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a ZooKeeper session, sends a sync through the leader or sets one znode, and closes the session. The official client is not used
+ * Opens a ZooKeeper session, sends a sync through the leader or sets one znode, reads the votes, and closes the session. The official client is not used
  * because it starts two threads per session and reconnects by itself, which hides the failures that a check must report.
  */
 final class ZooKeeperCheck implements Check {
 
     private static final String ZNODE = "/quorumwatch";
     private static final int CREATE = 1;
+    private static final int GET_DATA = 4;
     private static final int SET_DATA = 5;
     private static final int SYNC = 9;
     private static final int AUTH = 100;
     private static final int CLOSE = -11;
     private static final int ALL_PERMISSIONS = 31;
     private static final int SESSION_MILLIS = 10_000;
-    private static final int MAX_REPLY_BYTES = 1024;
+    private static final int MAX_REPLY_BYTES = 16 * 1024;
+
+    // Offsets in a reply, including its length.
+    private static final int SESSION_ID = 12;
+    private static final int ERROR_CODE = 16;
+    private static final int DATA_LENGTH = 20;
     private static final int NO_NODE = -101;
     private static final int NODE_EXISTS = -110;
     private static final Map<Integer, String> DENIALS =
@@ -54,14 +60,29 @@ final class ZooKeeperCheck implements Check {
         return connection
                 .exchange(encode(0, 0L, SESSION_MILLIS, 0L, "\0".repeat(16)).appendByte((byte) 0))
                 .compose(session -> (run.kind() == Kind.WRITE ? write(run, connection) : connection.call(1, SYNC, "/"))
-                        .compose(code ->
-                                connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result(code))))
+                        .map(ZooKeeperCheck::result)
+                        .compose(result -> result.equals(CheckResult.PASSED)
+                                ? readVotes(connection, session).map(CheckResult::passed)
+                                : Future.succeededFuture(result))
+                        .compose(result -> connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result)))
                         .otherwise(thrown -> CheckResult.interrupted(thrown, "the server closed the session")))
                 .recover(thrown -> thrown instanceof ProtocolException
                         ? Future.succeededFuture(CheckResult.of(
                                 Fault.SETTINGS,
                                 "port " + run.endpoint().port() + " does not speak ZooKeeper's protocol"))
                         : Future.failedFuture(thrown));
+    }
+
+    /** The server answers this from its own memory. A failure only leaves the signals out. */
+    private static Future<Map<String, Double>> readVotes(Connection connection, Buffer session) {
+        return connection
+                .exchange(encode(3, GET_DATA, "/zookeeper/config").appendByte((byte) 0))
+                .map(reply -> reply.getInt(ERROR_CODE) != 0
+                        ? Map.<String, Double>of()
+                        : ZooKeeperVotes.signals(
+                                reply.getString(DATA_LENGTH + 4, DATA_LENGTH + 4 + reply.getInt(DATA_LENGTH)),
+                                session.getUnsignedByte(SESSION_ID)))
+                .otherwise(Map.of());
     }
 
     /** Creates the znode if it is missing: for the digest user alone, if there is one. */
@@ -145,7 +166,7 @@ final class ZooKeeperCheck implements Check {
 
         /** Sends a request id, an operation and its arguments. Returns the error code, which follows the length, id and zxid. */
         Future<Integer> call(Object... fields) {
-            return exchange(encode(fields)).map(bytes -> bytes.getInt(16));
+            return exchange(encode(fields)).map(bytes -> bytes.getInt(ERROR_CODE));
         }
     }
 }

@@ -70,6 +70,11 @@ signals:
     - {request: state, field: /zab_epoch, only-when-leading: true, by-one-member: true}
     - {metrics: [last_processed_zxid], how: derived, only-when-leading: true, by-one-member: true}
   followers: [{request: monitor, field: /synced_followers, only-when-leading: true, by-one-member: true}]
+  # The client check reads these from /zookeeper/config. Without groups, vote-groups is 0 and the others are absent.
+  vote-groups: [&checked {metrics: [last_processed_zxid], how: derived, by-one-member: true}]
+  vote-group: [*checked]
+  vote-weight: [*checked]
+  vote-group-weight: [*checked]
   client-port: [{request: configuration, field: /client_port}]
   # The writes and sessions of this server's own clients. Each second name is that of the Prometheus metrics provider.
   write-activity: [{request: monitor, field: /cnt_updatelatency}, {request: monitor, field: /updatelatency_count}]
@@ -100,8 +105,8 @@ restart-advice:
   # A follower that loses packets resynchronizes and serves between its dropouts. If the quorum needs it, each dropout stops writes.
   dropout-wait: 2m
   warn:
-    # No command of the AdminServer shows them.
-    - message: The agent counts all votes equally. If zoo.cfg has weight or group lines, check yourself that a quorum remains.
+    - unless-known: vote-groups
+      message: The agent could not read the voting weights, and counts all votes equally. If zoo.cfg has weight or group lines, check yourself that a quorum remains.
 
 conditions:
   # No signal shows heartbeats, elections or waiting writes.

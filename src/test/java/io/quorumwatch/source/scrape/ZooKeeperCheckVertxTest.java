@@ -40,7 +40,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ZooKeeperCheckVertxTest {
 
     private static final Map<Integer, String> OPERATIONS =
-            Map.of(0, "connect", 1, "create", 5, "set", 9, "sync", 100, "auth", -11, "close");
+            Map.of(0, "connect", 1, "create", 4, "get", 5, "set", 9, "sync", 100, "auth", -11, "close");
+
+    private static final String CONFIG = "server.1=a\nserver.2=b\ngroup.1=1:2\nweight.2=3";
 
     private final List<String> operations = new CopyOnWriteArrayList<>();
     private final Map<String, String> requests = new ConcurrentHashMap<>();
@@ -75,6 +77,12 @@ class ZooKeeperCheckVertxTest {
                 .appendInt(request.getInt(4))
                 .appendLong(0)
                 .appendInt(errors.getOrDefault(operation, 0));
+        if (operation.equals("connect")) {
+            // The first byte of the session's id is the server's.
+            reply.setByte(12, (byte) 2);
+        } else if (operation.equals("get")) {
+            reply.appendInt(CONFIG.length()).appendString(CONFIG).setInt(0, reply.length() - 4);
+        }
         var unused =
                 closes ? socket.close() : socket.write(speaksHttp ? Buffer.buffer("HTTP/1.1 400 Bad Request") : reply);
     }
@@ -101,14 +109,29 @@ class ZooKeeperCheckVertxTest {
     @Test
     void aReadChangesNoZnodeAndClosesItsSession() throws Exception {
         assertThat(check("read", "").passed()).isTrue();
-        assertThat(operations).containsExactly("connect", "sync", "close");
+        assertThat(operations).containsExactly("connect", "sync", "get", "close");
+    }
+
+    @Test
+    void readsTheWeightOfItsServer() throws Exception {
+        assertThat(check("read", "").signals()).containsEntry("vote-weight", 3.0).containsEntry("vote-group-weight", 4.0);
+    }
+
+    @Test
+    void passesIfItMayNotReadTheWeights() throws Exception {
+        errors.put("get", -102);
+
+        ClientCheck check = check("read", "");
+
+        assertThat(check.passed()).isTrue();
+        assertThat(check.signals()).isEmpty();
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            0    | 0    | PASSED | connect set close
-            -101 | 0    | PASSED | connect set create close
-            -101 | -110 | PASSED | connect set create close
+            0    | 0    | PASSED | connect set get close
+            -101 | 0    | PASSED | connect set create get close
+            -101 | -110 | PASSED | connect set create get close
             -101 | -102 | DENIED | connect set create close
             -102 | 0    | DENIED | connect set close
             -1   | 0    | FAILED | connect set close
