@@ -1,6 +1,5 @@
 package io.quorumwatch;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,7 +82,11 @@ class HealthPortVertxTest {
 
     @Test
     void bothPortsKeepAClusterThatTheAgentCannotSeeOnRequest() throws Exception {
-        JsonObject unseen = JsonObject.of("name", "m1", "metrics", host.cluster("kv").getJsonArray("members").getJsonObject(0).getString("metrics"));
+        JsonObject unseen = JsonObject.of(
+                "name",
+                "m1",
+                "metrics",
+                host.cluster("kv").getJsonArray("members").getJsonObject(0).getString("metrics"));
         Agent agent = host.deploy(options(JsonObject.of("listen", "127.0.0.1:0", "health-listen", "127.0.0.1:0"))
                 .addCluster(JsonObject.of("name", "other", "profile", "zksync", "members", JsonArray.of(unseen))));
         host.eventually(() -> assertThat(get(agent.listen(), "/health/other")).contains("watcher-blind"));
@@ -90,7 +94,10 @@ class HealthPortVertxTest {
 
         for (String port : List.of(agent.listen(), agent.healthListen())) {
             assertThat(get(port, "/health/other")).startsWith("503");
-            assertThat(get(port, "/health/other?unknown=keep")).startsWith("200").contains("not_ready").doesNotContain("This route ignores");
+            assertThat(get(port, "/health/other?unknown=keep"))
+                    .startsWith("200")
+                    .contains("not_ready")
+                    .doesNotContain("This route ignores");
         }
     }
 

@@ -94,11 +94,12 @@ public record Declarations(
 
     private static Map<String, WrongDataScope> readWrongData(List<ProfileNode> files) {
         Map<String, WrongDataScope> scopes = new HashMap<>();
-        sections(files, "rules").forEach(rules -> rules.entries().forEach((name, rule) -> {
-            if (rule.isMap() && rule.has("wrong-data")) {
-                scopes.put(name, WrongDataScope.read(rule));
-            }
-        }));
+        sections(files, "rules")
+                .forEach(rules -> rules.entries().forEach((name, rule) -> {
+                    if (rule.isMap() && rule.has("wrong-data")) {
+                        scopes.put(name, WrongDataScope.read(rule));
+                    }
+                }));
         return Map.copyOf(scopes);
     }
 

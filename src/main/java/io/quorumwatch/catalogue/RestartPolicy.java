@@ -72,7 +72,12 @@ public record RestartPolicy(
      * @param unlessKnown if not null, it does not apply while every responding voter reports this signal
      */
     public record Warning(
-            Set<String> roles, @Nullable String signal, Threshold above, String message, boolean outage, @Nullable String unlessKnown) {}
+            Set<String> roles,
+            @Nullable String signal,
+            Threshold above,
+            String message,
+            boolean outage,
+            @Nullable String unlessKnown) {}
 
     /**
      * The reads that a member answers while its cluster has no leader.
@@ -196,7 +201,7 @@ public record RestartPolicy(
                         threshold(item.get("above"), catalogue),
                         item.get("message").text(),
                         item.has("outage") && item.get("outage").flag(),
- item.has("unless-known") ? signal(item.get("unless-known"), catalogue) : null));
+                        item.has("unless-known") ? signal(item.get("unless-known"), catalogue) : null));
             }
             section.get("repair").items().forEach(item -> repairs.add(repair(item, catalogue)));
             validateDeclarations(section, catalogue);

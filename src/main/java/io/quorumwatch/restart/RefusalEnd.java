@@ -1,13 +1,13 @@
 package io.quorumwatch.restart;
 
-import io.quorumwatch.catalogue.runbook.Runbook;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Cause;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -89,7 +89,8 @@ final class RefusalEnd {
     }
 
     private static boolean isHistoryLost(Verdict verdict, WatchPlan plan) {
-        return !Condition.HISTORY_REWRITTEN.isOf(verdict) && Runbook.of(plan.catalogue()).isLossOfData(verdict.condition());
+        return !Condition.HISTORY_REWRITTEN.isOf(verdict)
+                && Runbook.of(plan.catalogue()).isLossOfData(verdict.condition());
     }
 
     static boolean lastsWithFault(Reason reason) {

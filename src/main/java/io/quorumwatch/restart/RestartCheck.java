@@ -1,10 +1,10 @@
 package io.quorumwatch.restart;
 
-import io.quorumwatch.bus.Signals;
 import static io.quorumwatch.restart.RestartCase.names;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
@@ -94,11 +94,16 @@ final class RestartCheck {
 
     /** In an outage, or if the target does not serve, its weight holds up nothing. */
     private Optional<RestartAdvice> checkWeights() {
-        List<Signals> remaining = quorum.serving().stream().map(ObservedMember::signals).toList();
-        if (!state.service(now).serves() || state.serving(target.name(), now).fails() || !WeightedVotes.areNoQuorum(remaining)) {
+        List<Signals> remaining =
+                quorum.serving().stream().map(ObservedMember::signals).toList();
+        if (!state.service(now).serves()
+                || state.serving(target.name(), now).fails()
+                || !WeightedVotes.areNoQuorum(remaining)) {
             return Optional.empty();
         }
-        return Optional.of(composer.advice(Reason.MAJORITY_AT_RISK, List.of(target.name()),
+        return Optional.of(composer.advice(
+                Reason.MAJORITY_AT_RISK,
+                List.of(target.name()),
                 remaining.size() + 1 == quorum.votes() ? text.indispensable() : text.weightAtRisk()));
     }
 
@@ -110,12 +115,14 @@ final class RestartCheck {
         StandIns standIns = new StandIns(state, target, now);
         List<String> old = names(standIns.withOldHeads(), member -> true);
         if (!old.isEmpty()) {
-            return Optional.of(composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), text.oldHeads(old)).endingByItself());
+            return Optional.of(composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), text.oldHeads(old))
+                    .endingByItself());
         }
         List<String> lacking = names(standIns.withUncheckedBlocks(), member -> true);
         return lacking.isEmpty()
                 ? Optional.empty()
-                : Optional.of(composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target.name()), text.uncheckedBlocks(lacking)));
+                : Optional.of(composer.advice(
+                        Reason.PROFILE_CONSTRAINT, List.of(target.name()), text.uncheckedBlocks(lacking)));
     }
 
     /** This refusal ends by itself, so it comes last and hides none that lasts. */

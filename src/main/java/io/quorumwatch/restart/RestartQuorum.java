@@ -1,6 +1,5 @@
 package io.quorumwatch.restart;
 
-import io.quorumwatch.state.Departures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
@@ -11,6 +10,7 @@ import io.quorumwatch.health.MemberState;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.Departures;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;

@@ -184,7 +184,8 @@ final class RestartText {
     }
 
     String indispensable() {
-        return target.name() + " has so much of the voting weight that the others are no quorum, so service stops while it restarts."
+        return target.name()
+                + " has so much of the voting weight that the others are no quorum, so service stops while it restarts."
                 + " Plan for that interruption first, and restart it without approval.";
     }
 

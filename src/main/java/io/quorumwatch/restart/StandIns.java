@@ -1,6 +1,5 @@
 package io.quorumwatch.restart;
 
-import java.util.function.Predicate;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Limit;
@@ -11,6 +10,7 @@ import io.quorumwatch.state.Providers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Where any one member is enough for service: the other members that the target's clients can use instead. */
 record StandIns(ClusterState state, ObservedMember target, Instant now) {
@@ -59,11 +59,13 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
 
     /** Those that serve, if none is current and has had all blocks checked, as the target has; otherwise none. */
     List<ObservedMember> withUncheckedBlocks() {
-        return ifAll(member -> hasOldHead(member) || (member.signals().get(UNCHECKED) > 0 && target.signals().get(UNCHECKED) == 0));
+        return ifAll(member -> hasOldHead(member)
+                || (member.signals().get(UNCHECKED) > 0 && target.signals().get(UNCHECKED) == 0));
     }
 
     private boolean hasOldHead(ObservedMember member) {
-        return member.current(Signal.HEAD_AGE) - target.current(Signal.HEAD_AGE) > state.plan().limit(Limit.HEAD_AGE_SECONDS);
+        return member.current(Signal.HEAD_AGE) - target.current(Signal.HEAD_AGE)
+                > state.plan().limit(Limit.HEAD_AGE_SECONDS);
     }
 
     private List<ObservedMember> ifAll(Predicate<ObservedMember> fault) {

@@ -38,7 +38,8 @@ record ServingHistory(
         @Nullable Instant unhealthySince,
         boolean rejectsWrites) {
 
-    static final ServingHistory NONE = new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE, WriteAttempts.NONE);
+    static final ServingHistory NONE =
+            new ServingHistory(Serving.UNKNOWN, Stability.STABLE, Progress.NONE, WriteAttempts.NONE);
 
     /** A usual timeout of a client's request. */
     static final Duration CLIENT_TIMEOUT = Duration.ofSeconds(5);

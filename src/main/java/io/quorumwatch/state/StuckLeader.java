@@ -39,7 +39,10 @@ public final class StuckLeader {
                     || cluster.claimants().stream().anyMatch(other -> !other.equals(member) && other.up())) {
                 return false;
             }
-            return !member.up() || (member.index() == index && (hasCommittedBeyond(cluster, index) || cluster.servingHistory(leader).attempts().areStuck()));
+            return !member.up()
+                    || (member.index() == index
+                            && (hasCommittedBeyond(cluster, index)
+                                    || cluster.servingHistory(leader).attempts().areStuck()));
         }
     }
 
@@ -54,7 +57,10 @@ public final class StuckLeader {
     /** Returns the sole leader if it keeps receiving writes and commits none, and otherwise null. */
     public static @Nullable ObservedMember withWaitingWrites(ClusterState cluster, Instant now) {
         ObservedMember leader = of(cluster, now);
-        return leader != null && cluster.servingHistory(leader.name()).attempts().areStuck() ? leader : null;
+        return leader != null
+                        && cluster.servingHistory(leader.name()).attempts().areStuck()
+                ? leader
+                : null;
     }
 
     /** Whether this leader fails the clients of the whole group, however well its followers work. */
@@ -70,7 +76,8 @@ public final class StuckLeader {
                 && !StalledStandbys.blocking(cluster, leader, last.answeredAt()).isEmpty()) {
             return true;
         }
-        if (SelfReport.hasOverdueProposal(cluster.plan(), leader) || history.attempts().areStuck()) {
+        if (SelfReport.hasOverdueProposal(cluster.plan(), leader)
+                || history.attempts().areStuck()) {
             return history.isAttached();
         }
         return repliesToClients(cluster)

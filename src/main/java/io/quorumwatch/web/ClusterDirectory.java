@@ -83,7 +83,9 @@ final class ClusterDirectory {
     private boolean hasWrongData(String name, String member, Instant now) {
         JsonObject replicated = replicatedSummary(name);
         if (replicated != null) {
-            return replicated.getJsonArray(ClusterSummary.WRONG_DATA, JsonArray.of()).contains(member);
+            return replicated
+                    .getJsonArray(ClusterSummary.WRONG_DATA, JsonArray.of())
+                    .contains(member);
         }
         ClusterSnapshot local = sources.clusters().cluster(name);
         return local != null && WrongData.members(local, now).contains(member);

@@ -1,6 +1,5 @@
 package io.quorumwatch.web;
 
-import java.util.Set;
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.Figures;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,10 @@ public final class ClusterSummary {
         List<BlindSpot> missingInputs = BlindSpots.ofVerdicts(cluster.state().plan(), cluster.verdicts(), signals);
         Set<String> wrongData = WrongData.members(cluster, cluster.at());
         return counts(cluster)
-                .mergeIn(wrongData.isEmpty() ? new JsonObject() : JsonObject.of(WRONG_DATA, new JsonArray(List.copyOf(wrongData))))
+                .mergeIn(
+                        wrongData.isEmpty()
+                                ? new JsonObject()
+                                : JsonObject.of(WRONG_DATA, new JsonArray(List.copyOf(wrongData))))
                 .mergeIn(SummaryTimeline.encode(cluster.state().timeline()))
                 .put(
                         BLIND_SPOTS,

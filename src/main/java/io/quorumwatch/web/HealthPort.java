@@ -112,7 +112,8 @@ public final class HealthPort extends VerticleBase {
         if (components.isEmpty()) {
             return missing(report);
         }
-        HealthStatus status = Aggregate.of(components, report.generatedAt(), Map.of()).status();
+        HealthStatus status =
+                Aggregate.of(components, report.generatedAt(), Map.of()).status();
         return !shuttingDown && UnknownHealth.keeps(request, report) ? status(200, status.word()) : aggregate(status);
     }
 

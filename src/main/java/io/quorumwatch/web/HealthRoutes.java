@@ -1,8 +1,8 @@
 package io.quorumwatch.web;
 
-import java.util.List;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** {@code /health} and its drill-downs: of a cluster, of the agent, and of one component. */

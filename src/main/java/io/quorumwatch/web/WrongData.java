@@ -23,7 +23,8 @@ final class WrongData {
     private WrongData() {}
 
     static Set<String> members(ClusterSnapshot cluster, Instant now) {
-        Map<String, WrongDataScope> conditions = Declarations.of(cluster.state().plan().catalogue()).wrongData();
+        Map<String, WrongDataScope> conditions =
+                Declarations.of(cluster.state().plan().catalogue()).wrongData();
         if (conditions.isEmpty()) {
             return Set.of();
         }

@@ -11,9 +11,12 @@ class WeightedVotesTest {
 
     @Test
     void needsOverHalfOfTheWeight() {
-        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 1, 5), voter(1, 1, 1, 5)))).isTrue();
-        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 1, 4), voter(1, 1, 1, 4)))).isTrue();
-        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 3, 5), voter(1, 1, 1, 5)))).isFalse();
+        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 1, 5), voter(1, 1, 1, 5))))
+                .isTrue();
+        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 1, 4), voter(1, 1, 1, 4))))
+                .isTrue();
+        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 3, 5), voter(1, 1, 1, 5))))
+                .isFalse();
     }
 
     @Test
@@ -24,8 +27,10 @@ class WeightedVotesTest {
 
     @Test
     void provesNothingWithoutGroupsOrWithAnUnknownWeight() {
-        assertThat(WeightedVotes.areNoQuorum(List.of(voter(0, Double.NaN, Double.NaN, Double.NaN)))).isFalse();
-        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 1, 5), new Signals.Builder().build()))).isFalse();
+        assertThat(WeightedVotes.areNoQuorum(List.of(voter(0, Double.NaN, Double.NaN, Double.NaN))))
+                .isFalse();
+        assertThat(WeightedVotes.areNoQuorum(List.of(voter(1, 1, 1, 5), new Signals.Builder().build())))
+                .isFalse();
     }
 
     private static List<Signals> inGroupsOfThree(Integer... groups) {

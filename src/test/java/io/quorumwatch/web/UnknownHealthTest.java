@@ -31,8 +31,10 @@ class UnknownHealthTest {
         Map.of("kv/service", service, "kv/other", other, "db/service", "no-leader")
                 .forEach((name, reason) -> components.put(
                         name,
-                        new ComponentHealth(name, HealthStatus.NOT_READY, reason, Instant.EPOCH, Instant.EPOCH, true, Map.of())));
+                        new ComponentHealth(
+                                name, HealthStatus.NOT_READY, reason, Instant.EPOCH, Instant.EPOCH, true, Map.of())));
 
-        assertThat(UnknownHealth.isOnlyUnseen(Aggregate.of(components, Instant.EPOCH, Map.of()), "kv")).isEqualTo(kept);
+        assertThat(UnknownHealth.isOnlyUnseen(Aggregate.of(components, Instant.EPOCH, Map.of()), "kv"))
+                .isEqualTo(kept);
     }
 }

@@ -37,12 +37,26 @@ class WrongDataTest {
     void removesOnlyAMemberThatIsProvenWrongAndHasAStandIn(
             String profile, String condition, String subjects, String leader, String ready, String removed) {
         List<Verdict> verdicts = names(subjects).stream()
-                .map(member -> new Verdict("x", Concern.RAFT, condition, member, VerdictState.FIRING, VerdictState.OK,
-                        Severity.WARNING, Instant.EPOCH, Instant.EPOCH, condition, Map.of()))
+                .map(member -> new Verdict(
+                        "x",
+                        Concern.RAFT,
+                        condition,
+                        member,
+                        VerdictState.FIRING,
+                        VerdictState.OK,
+                        Severity.WARNING,
+                        Instant.EPOCH,
+                        Instant.EPOCH,
+                        condition,
+                        Map.of()))
                 .toList();
 
         assertThat(WrongData.members(
-                        Declarations.of(PROFILES.profile(profile).catalogue()).wrongData(), verdicts, names("abc"), names(leader), ready::contains))
+                        Declarations.of(PROFILES.profile(profile).catalogue()).wrongData(),
+                        verdicts,
+                        names("abc"),
+                        names(leader),
+                        ready::contains))
                 .containsExactlyElementsOf(names(removed));
     }
 

@@ -1,7 +1,7 @@
 package io.quorumwatch.catalogue.runbook;
 
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Condition;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;

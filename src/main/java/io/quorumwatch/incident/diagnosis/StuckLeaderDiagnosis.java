@@ -1,6 +1,5 @@
 package io.quorumwatch.incident.diagnosis;
 
-import io.quorumwatch.state.StuckLeader;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -9,6 +8,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.StuckLeader;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +24,10 @@ final class StuckLeaderDiagnosis implements Diagnosis {
         ObservedMember waiting = StuckLeader.withWaitingWrites(file.state(), now);
         MemberCase responding = waiting == null || !waiting.up() ? null : file.member(waiting.name());
         if (responding != null) {
-            Fact evidence = Fact.observed(() -> responding.name() + " has kept receiving writes, and its index has not moved");
-            return List.of(Hypothesis.proven(WRITES_STUCK, responding.name(), List.of(evidence), () -> Step.of(WRITES_STUCK, responding)));
+            Fact evidence =
+                    Fact.observed(() -> responding.name() + " has kept receiving writes, and its index has not moved");
+            return List.of(Hypothesis.proven(
+                    WRITES_STUCK, responding.name(), List.of(evidence), () -> Step.of(WRITES_STUCK, responding)));
         }
         MemberCase leader = stuckLeader(file, now);
         return leader == null

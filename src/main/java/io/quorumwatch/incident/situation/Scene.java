@@ -187,7 +187,9 @@ public record Scene(
         return firing.stream()
                 .filter(verdict -> file.runbook().isLossOfData(verdict.condition()))
                 .map(verdict -> {
-                    Condition cause = Condition.HISTORY_REWRITTEN.isOf(verdict) ? Condition.HISTORY_REWRITTEN : Condition.HISTORY_LOST;
+                    Condition cause = Condition.HISTORY_REWRITTEN.isOf(verdict)
+                            ? Condition.HISTORY_REWRITTEN
+                            : Condition.HISTORY_LOST;
                     CauseId id = new CauseId(cause.key(), verdict.subject());
                     String remedy =
                             file.runbook().remedies().containsKey(id.cause()) ? id.cause() : id.cause() + Runbook.FIRST;

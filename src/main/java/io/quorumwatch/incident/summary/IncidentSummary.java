@@ -127,7 +127,9 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     boolean isLossOfData(String condition) {
-        return plan == null ? Condition.isLossOfData(condition) : Runbook.of(plan.catalogue()).isLossOfData(condition);
+        return plan == null
+                ? Condition.isLossOfData(condition)
+                : Runbook.of(plan.catalogue()).isLossOfData(condition);
     }
 
     private boolean threatensData(String condition) {

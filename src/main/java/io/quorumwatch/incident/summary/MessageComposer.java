@@ -369,7 +369,10 @@ public final class MessageComposer {
         }
         return new Message(
                 // New writes end such an alert too, and bring nothing back.
-                cluster + (summary.lostData() ? ": this alert has ended, which does not mean that the data is back" : " has recovered"),
+                cluster
+                        + (summary.lostData()
+                                ? ": this alert has ended, which does not mean that the data is back"
+                                : " has recovered"),
                 List.of(summary.durations().describeOutages("It"), pastFaults(lastFault), note),
                 "",
                 "");

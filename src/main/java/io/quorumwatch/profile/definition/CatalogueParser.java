@@ -1,6 +1,5 @@
 package io.quorumwatch.profile.definition;
 
-import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
@@ -11,6 +10,7 @@ import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.ConditionText;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.Hold;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.ProfileCondition;

@@ -52,7 +52,10 @@ final class JsonValues {
     private static double epochSeconds(String text) {
         try {
             // Go prints a time in UTC with both its offset and its zone.
-            return OffsetDateTime.parse(text.replace(" +0000 UTC", "Z").replaceFirst(" ", "T")).toInstant().toEpochMilli() / 1e3;
+            return OffsetDateTime.parse(text.replace(" +0000 UTC", "Z").replaceFirst(" ", "T"))
+                            .toInstant()
+                            .toEpochMilli()
+                    / 1e3;
         } catch (DateTimeParseException notATime) {
             return Double.NaN;
         }

@@ -1,15 +1,15 @@
 package io.quorumwatch.profile.zookeeper;
 
-import org.jspecify.annotations.Nullable;
-import java.time.Instant;
-import java.time.Duration;
 import io.quorumwatch.bus.Verdict;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a quorum of servers that have lost their data. A leader has every committed transaction, so its zxid is never below one that it or

@@ -64,7 +64,8 @@ final class ZooKeeperCheck implements Check {
                         .compose(result -> result.equals(CheckResult.PASSED)
                                 ? readVotes(connection, session).map(CheckResult::passed)
                                 : Future.succeededFuture(result))
-                        .compose(result -> connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result)))
+                        .compose(
+                                result -> connection.call(2, CLOSE).transform(closed -> Future.succeededFuture(result)))
                         .otherwise(thrown -> CheckResult.interrupted(thrown, "the server closed the session")))
                 .recover(thrown -> thrown instanceof ProtocolException
                         ? Future.succeededFuture(CheckResult.of(

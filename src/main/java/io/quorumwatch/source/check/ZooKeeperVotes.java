@@ -24,7 +24,9 @@ final class ZooKeeperVotes {
         Properties lines = new Properties();
         try {
             lines.load(new StringReader(config));
-            return lines.stringPropertyNames().stream().anyMatch(key -> key.startsWith("server.")) ? read(lines, idByte) : Map.of();
+            return lines.stringPropertyNames().stream().anyMatch(key -> key.startsWith("server."))
+                    ? read(lines, idByte)
+                    : Map.of();
         } catch (IOException | IllegalArgumentException unreadable) {
             return Map.of();
         }

@@ -1,6 +1,5 @@
 package io.quorumwatch.watcher.lag;
 
-import org.jspecify.annotations.Nullable;
 import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
 
 import io.quorumwatch.bus.Figures;
@@ -24,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * True when the leader and a majority have restarted, and stay below the commit index that they had. Such a cluster looks healthy otherwise.
@@ -99,7 +99,8 @@ final class HistoryLost implements Rule {
 
     /** A log's last index also counts entries that a former leader could not commit, and may discard. */
     private static double committed(MemberView member, ClusterView view) {
-        return member.signals().get(view.plan().catalogue().has("uncommitted-index") ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
+        return member.signals()
+                .get(view.plan().catalogue().has("uncommitted-index") ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX);
     }
 
     @Override

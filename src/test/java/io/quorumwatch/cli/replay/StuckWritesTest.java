@@ -26,10 +26,13 @@ class StuckWritesTest {
         start(profile);
 
         run(44, any -> true, any -> false);
-        assertThat(run(20, any -> false, any -> false)).as("clients have given up").allMatch(Service::fails);
+        assertThat(run(20, any -> false, any -> false))
+                .as("clients have given up")
+                .allMatch(Service::fails);
         assertThat(cluster.hasPaged()).isTrue();
         assertThat(Situation.of(cluster.incident()).get(0).cause()).isEqualTo("writes-stuck");
-        assertThat(cluster.watch.clusterState().readiness("m1", cluster.now).ready()).isFalse();
+        assertThat(cluster.watch.clusterState().readiness("m1", cluster.now).ready())
+                .isFalse();
 
         assertThat(run(10, any -> true, any -> true)).last().matches(Service::serves);
     }
@@ -81,7 +84,9 @@ class StuckWritesTest {
         List<Service> services = new ArrayList<>();
         for (int end = second + seconds; second < end; second += 2) {
             if (summarizes && second % 10 == 0) {
-                cluster.member(0).set("write-attempts", attempts - attemptsBeforePeriod).set("write-attempts-period", second - 10);
+                cluster.member(0)
+                        .set("write-attempts", attempts - attemptsBeforePeriod)
+                        .set("write-attempts-period", second - 10);
                 attemptsBeforePeriod = attempts;
             }
             attempts += writes.test(second) ? 1 : 0;

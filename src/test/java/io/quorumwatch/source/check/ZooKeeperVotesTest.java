@@ -9,7 +9,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ZooKeeperVotesTest {
 
-    private static final String SERVERS = "server.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nversion=0\n";
+    private static final String SERVERS =
+            "server.1=a:2888:3888:participant\nserver.2=b:2888:3888:participant\nversion=0\n";
 
     @Test
     void readsTheServersOwnGroupAndLeavesOutAGroupWithoutWeight() {

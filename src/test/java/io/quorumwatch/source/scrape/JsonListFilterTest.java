@@ -1,10 +1,10 @@
 package io.quorumwatch.source.scrape;
 
-import java.util.Set;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +38,9 @@ class JsonListFilterTest {
 
     @Test
     void keepsSeveralListsAndTheTopLevelTexts() {
-        assertThat(read("{'time':'now','list':[{'a':'yes'}],'other':['x',{'a':'yes'}],'more':[{'a':'no'},{'b':'yes'}]}", 3))
+        assertThat(read(
+                        "{'time':'now','list':[{'a':'yes'}],'other':['x',{'a':'yes'}],'more':[{'a':'no'},{'b':'yes'}]}",
+                        3))
                 .isEqualTo("{'time':'now','list':[{'a':'yes'}],'more':[{'b':'yes'}]}");
     }
 

@@ -114,7 +114,9 @@ class ZooKeeperCheckVertxTest {
 
     @Test
     void readsTheWeightOfItsServer() throws Exception {
-        assertThat(check("read", "").signals()).containsEntry("vote-weight", 3.0).containsEntry("vote-group-weight", 4.0);
+        assertThat(check("read", "").signals())
+                .containsEntry("vote-weight", 3.0)
+                .containsEntry("vote-group-weight", 4.0);
     }
 
     @Test
