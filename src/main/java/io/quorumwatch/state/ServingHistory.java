@@ -114,7 +114,7 @@ record ServingHistory(
                 progress.with(
                         member.index(), symptoms.wantedIndex(), now, deadline(cluster.plan()), prompt(cluster.plan())),
                 led,
-                attempts.with(member, now),
+                symptoms.lacksMajority() ? WriteAttempts.NONE : attempts.with(member, now),
                 Instants.since(served ? null : detachedSince, detached, now),
                 Instants.since(
                         unhealthySince,

@@ -27,6 +27,10 @@ final class Symptoms {
     /** Lost voters are not among them: if this member is the one that is cut off, they have a leader of their own. */
     private static final Set<Presence.Kind> CERTAINLY_MISSING = Set.of(Presence.Kind.STOPPED, Presence.Kind.OUTSIDE);
 
+    /** A leader keeps reporting its link to a frozen follower, so only the follower's own reply counts. */
+    private static final Set<Presence.Kind> POSSIBLY_MISSING = Set.of(
+            Presence.Kind.STOPPED, Presence.Kind.OUTSIDE, Presence.Kind.LOST, Presence.Kind.UNKNOWN, Presence.Kind.HIDDEN);
+
     private final ClusterState cluster;
     private final WatchPlan plan;
     private final Picture picture;
@@ -106,6 +110,11 @@ final class Symptoms {
     boolean isMajorityStopped() {
         return plan.catalogue().topology() == Topology.LEADER
                 && !picture.hasMajorityWithout(member.name(), CERTAINLY_MISSING);
+    }
+
+    /** Whether so many voters are not known to run that this alone explains why the member commits nothing. */
+    boolean lacksMajority() {
+        return !picture.quorum().voters().haveMajorityWithout(voter -> POSSIBLY_MISSING.contains(voter.kind()));
     }
 
     /** Whether every member is known not to lead, whichever leader this one still remembers. */

@@ -374,14 +374,12 @@ causes:
     proof: It has received writes in two periods since its index last moved.
     explains: [client-check-failing, fsync-slow, progress]
     remedy:
-      brief: >-
-        Check the disks of {member} and its {term:followers} (`iostat -x 1 5`, `dmesg | tail`). If only that of {member} hangs, stop {member}, so
-        that the others elect a {term:leader}.
+      brief: Check the disks of {member} and its {term:followers} (`iostat -x 1 5`, `dmesg | tail`). Do not restart its {term:followers}.
       step: >-
         Check whether the disks of {member} and its {term:followers} complete writes (`iostat -x 1 5`, `dmesg | tail`). If only that of {member}
-        hangs, stop {member}, so that the others elect a {term:leader}. Do not restart its {term:followers}. Writes that timed out may still take
-        effect.
+        hangs, {restart}. The others then elect a {term:leader}. Do not restart its {term:followers}. Writes that timed out may still take effect.
       action: {inspect: disk, of: voters}
+      then: {restart: member}
   member-never-joined:
     summary: A configured member has never been seen in the {term:cluster}.
     proof: The agent saw the others start, and its port has always refused connections.
