@@ -182,10 +182,11 @@ public record Scene(
                         Candidate.observed(new CauseId(Cause.PLANNED_WORK, null), Basis.PROOF, each.step(), firing));
     }
 
-    /** New writes make such a condition recover, but bring nothing back. */
+    /** New writes make such a condition recover, but bring nothing back. A member that must stay stopped has its own step. */
     Stream<Candidate> dataLost() {
         return firing.stream()
                 .filter(verdict -> file.runbook().isLossOfData(verdict.condition()))
+                .filter(verdict -> verdict.subject() == null || !stopped.containsKey(verdict.subject()))
                 .map(verdict -> {
                     Condition cause = Condition.HISTORY_REWRITTEN.isOf(verdict)
                             ? Condition.HISTORY_REWRITTEN
