@@ -81,5 +81,12 @@ public final class Figures {
     /** A clause on a lasting result of the condition, which the incident's resolution repeats. */
     public static final String OUTCOME = "outcome";
 
+    /**
+     * True if the condition fires only because the agent cannot see its members.
+     *
+     * @hidden
+     */
+    public static final String ONLY_UNSEEN = "only_unseen";
+
     private Figures() {}
 }

@@ -43,7 +43,7 @@ public record Terminology(Map<String, String> nouns) {
     }
 
     private static String plural(String noun) {
-        if (noun.endsWith("y") && noun.matches(".*[^aeiou]y")) {
+        if (noun.matches(".*[^aeiou]y") && !noun.endsWith("standby")) {
             return noun.substring(0, noun.length() - 1) + "ies";
         }
         return noun + (Stream.of("s", "x", "ch", "sh").anyMatch(noun::endsWith) ? "es" : "s");

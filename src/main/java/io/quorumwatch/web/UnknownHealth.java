@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.UnknownReason;
@@ -33,6 +34,6 @@ final class UnknownHealth {
         return report.status() != HealthStatus.SHUTTING_DOWN
                 && Aggregate.partOf(report, cluster).values().stream()
                         .allMatch(
-                                each -> each.status().healthy() || CANNOT_SEE.contains(String.valueOf(each.reason())));
+                                each -> each.status().healthy() || CANNOT_SEE.contains(String.valueOf(each.reason())) || each.details().containsKey(Figures.ONLY_UNSEEN));
     }
 }

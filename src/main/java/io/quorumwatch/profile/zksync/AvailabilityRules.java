@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.zksync;
 
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
@@ -49,8 +50,12 @@ public final class AvailabilityRules implements ConcernRule {
                 .anyMatch(member -> member.seen(now)
                         && member.signals().isFalse(Signal.UNREADY)
                         && member.signals().isTrue(Signal.IN_GROUP));
-        Supplier<Map<String, Object>> evidence =
-                () -> Map.of("members", required.stream().map(MemberView::name).toList());
+        Supplier<Map<String, Object>> evidence = () -> {
+            List<String> names = required.stream().map(MemberView::name).toList();
+            return required.stream().noneMatch(member -> member.seen(now) || member.observed().stopped())
+                    ? Map.of("members", names, Figures.ONLY_UNSEEN, true)
+                    : Map.of("members", names);
+        };
         if (serving || required.stream().allMatch(MemberView::looked)) {
             findings.reportSeen(!serving, condition, null, now, evidence);
         } else {
