@@ -3,7 +3,7 @@ agent: [watcher-paused, journal-unwritable, notifier-failing, config-reload-fail
   member-limit-exceeded, guard-bypassed]
 consul: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
-  history-diverging, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
+  history-diverging, history-lost, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
   member-booting, member-unstable, crash-loop, watcher-blind, cluster-not-ready, own-cluster,
   client-mode, gossip-failing, autopilot-unhealthy, leaders-falling, apply-backlog]
@@ -46,7 +46,7 @@ netsy: [leader-absent, leader-multiple, leader-churn, outages-repeated, election
   proxy-requests-failing, client-requests-slow]
 nomad: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
-  history-diverging, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
+  history-diverging, history-lost, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
   member-booting, member-unstable, crash-loop, watcher-blind, cluster-not-ready, own-cluster,
   gossip-failing, autopilot-unhealthy, broker-paused, jobs-rejected, leaders-falling,
@@ -66,7 +66,7 @@ raft: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-miss
   certificate-expiring, member-unstable, crash-loop, watcher-blind, cluster-not-ready]
 vault: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
-  history-diverging, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
+  history-diverging, history-lost, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
   member-unstable, crash-loop, watcher-blind, cluster-not-ready, own-cluster, node-sealed,
   node-removed, node-uninitialized, audit-failing, audit-slow, audit-device-failing,
