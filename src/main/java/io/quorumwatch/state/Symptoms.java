@@ -29,7 +29,11 @@ final class Symptoms {
 
     /** A leader keeps reporting its link to a frozen follower, so only the follower's own reply counts. */
     private static final Set<Presence.Kind> POSSIBLY_MISSING = Set.of(
-            Presence.Kind.STOPPED, Presence.Kind.OUTSIDE, Presence.Kind.LOST, Presence.Kind.UNKNOWN, Presence.Kind.HIDDEN);
+            Presence.Kind.STOPPED,
+            Presence.Kind.OUTSIDE,
+            Presence.Kind.LOST,
+            Presence.Kind.UNKNOWN,
+            Presence.Kind.HIDDEN);
 
     private final ClusterState cluster;
     private final WatchPlan plan;

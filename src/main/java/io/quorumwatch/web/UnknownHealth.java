@@ -33,7 +33,8 @@ final class UnknownHealth {
     static boolean isOnlyUnseen(HealthReport report, String cluster) {
         return report.status() != HealthStatus.SHUTTING_DOWN
                 && Aggregate.partOf(report, cluster).values().stream()
-                        .allMatch(
-                                each -> each.status().healthy() || CANNOT_SEE.contains(String.valueOf(each.reason())) || each.details().containsKey(Figures.ONLY_UNSEEN));
+                        .allMatch(each -> each.status().healthy()
+                                || CANNOT_SEE.contains(String.valueOf(each.reason()))
+                                || each.details().containsKey(Figures.ONLY_UNSEEN));
     }
 }

@@ -1,7 +1,7 @@
 package io.quorumwatch.profile.zksync;
 
-import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Concern;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.ConditionSpec;
@@ -52,7 +52,9 @@ public final class AvailabilityRules implements ConcernRule {
                         && member.signals().isTrue(Signal.IN_GROUP));
         Supplier<Map<String, Object>> evidence = () -> {
             List<String> names = required.stream().map(MemberView::name).toList();
-            return required.stream().noneMatch(member -> member.seen(now) || member.observed().stopped())
+            return required.stream()
+                            .noneMatch(member ->
+                                    member.seen(now) || member.observed().stopped())
                     ? Map.of("members", names, Figures.ONLY_UNSEEN, true)
                     : Map.of("members", names);
         };
