@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Internal: the single values of a profile that {@link Catalogue.Traits} lacks, because that record is released and cannot grow. Add such a
+ * The single values of a profile that are not part of the API, as those of {@link Catalogue.Traits} are. Add such a
  * value here, so that no other code reads the YAML of {@link Catalogue#runbook()}. A whole section, such as {@code charts}, has its own parser.
  *
  * @param diagnoses the class names of the profile's diagnoses
@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param wrongData the conditions that take a member out of its readiness route
  * @hidden
  */
+@SuppressWarnings("InvalidBlockTag") // The check does not know that a record may be hidden.
 public record Declarations(
         List<String> diagnoses,
         Set<String> loggedEvents,

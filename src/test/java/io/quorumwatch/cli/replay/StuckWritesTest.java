@@ -25,7 +25,7 @@ class StuckWritesTest {
     void writesThatNeverCommitAreAnOutageUntilTheIndexMoves(String profile) {
         start(profile);
 
-        run(44, any -> true, any -> false);
+        assertThat(run(44, any -> true, any -> false)).last().matches(Service::fails);
         assertThat(run(20, any -> false, any -> false))
                 .as("clients have given up")
                 .allMatch(Service::fails);
@@ -41,7 +41,7 @@ class StuckWritesTest {
     @ValueSource(strings = {"nomad", "consul", "vault"})
     void aNewLeaderEndsTheOutage(String profile) {
         start(profile);
-        run(50, any -> true, any -> false);
+        assertThat(run(50, any -> true, any -> false)).last().matches(Service::fails);
 
         cluster.member(0).set("leads", 0).set("term", 2);
         cluster.member(1).set("leads", 1).set("term", 2);
@@ -76,7 +76,7 @@ class StuckWritesTest {
     private void start(String profile) {
         cluster = new SignalCluster("profile: " + profile, 3);
         summarizes = !profile.equals("vault");
-        run(30, any -> true, any -> true);
+        assertThat(run(30, any -> true, any -> true)).last().matches(Service::serves);
     }
 
     /** Each predicate gets the time in seconds, which advances by two. */
