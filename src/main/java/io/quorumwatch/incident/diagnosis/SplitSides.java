@@ -1,6 +1,5 @@
 package io.quorumwatch.incident.diagnosis;
 
-import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -22,7 +21,7 @@ record SplitSides(CaseFile file) {
         }
         List<ObservedMember> members = file.state().members();
         if (members.stream().noneMatch(member -> member.signals().has(SignalNames.LOCKED))) {
-            return hasServedWithMajority(members) ? step : Step.of(UNDECIDED);
+            return hasServedWithMajority() ? step : Step.of(UNDECIDED);
         }
         List<ObservedMember> primaries = members.stream()
                 .filter(member -> file.leaders().contains(member.name()))
@@ -51,12 +50,15 @@ record SplitSides(CaseFile file) {
                 : Step.of(UNDECIDED);
     }
 
-    /** Of several members that each lead alone, the first to be scraped counts as the leader, which shows nothing. */
-    private boolean hasServedWithMajority(List<ObservedMember> members) {
+    /**
+     * Of several members that each lead alone, the first to be scraped counts as the leader and seems to have links. Only a follower shows that
+     * its side is the cluster.
+     */
+    private boolean hasServedWithMajority() {
         return file.state().hasServed()
-                && members.stream()
+                && file.committee().stream()
                         .anyMatch(member -> member.participation().everLinked()
-                                && !member.isAlone()
-                                && !(member.signals().get(Signal.COMMITTEE_SIZE) <= 1));
+                                && !member.history().observed().isAlone()
+                                && !member.claim().leads());
     }
 }

@@ -76,7 +76,8 @@ class SplitTest {
     @ValueSource(strings = {"consul", "nomad"})
     void serversThatEachStartedAloneAreNotToldApart(String profile) {
         SignalCluster cluster = new SignalCluster("profile: " + profile, 3);
-        cluster.members.forEach(member -> member.set("committee-size", 1));
+        cluster.member(0).set("bonds", 2);
+        cluster.run(1);
         List.of(1, 2).forEach(index -> cluster.member(index).set("alone", 1).set("in-group", 0));
         cluster.run(30);
 
