@@ -14,9 +14,9 @@ etcd: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-
   database-quota-low, database-full, corruption-alarm, revision-diverged, apply-stalled,
   no-serving-member, member-not-serving, member-down, connections-failing, client-check-failing,
   certificate-expiring, member-booting, member-hung, member-unstable, crash-loop,
-  watcher-blind, cluster-not-ready, empty-leader, grpc-requests-failing, grpc-error-rate-high,
-  grpc-requests-slow, database-growing, database-fragmented, file-descriptors-low,
-  requests-expensive]
+  watcher-blind, cluster-not-ready, empty-leader, link-heartbeats-missing, grpc-requests-failing,
+  grpc-error-rate-high, grpc-requests-slow, database-growing, database-fragmented,
+  file-descriptors-low, requests-expensive]
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, member-unstable, message-invalid, cross-safety-violated, message-undeclared,
   message-unverified, messages-unread, finality-violated, chain-stalled, watcher-blind,

@@ -677,6 +677,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the licence of the node expires within 30 days or has expired{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Once a Vault Enterprise licence has terminated, a node can neither start nor unseal. This text quotes default thresholds; the cluster's may differ. Renew the licence, replace its file on every node and send Vault SIGHUP. `vault license get` shows when the current one terminates. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchLinkHeartbeatsMissing
+        expr: quorumwatch:condition_firing:alerting{condition="link-heartbeats-missing"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the member hears too few of its peers{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: It receives link heartbeats from fewer peers than before, and the counts do not show which links are affected. This text quotes default thresholds; the cluster's may differ. Check the network and the firewall between the member and the peer port of every other member, in both directions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchLocalDbRebuilt
         expr: quorumwatch:condition_firing:alerting{condition="local-db-rebuilt"}
         labels:

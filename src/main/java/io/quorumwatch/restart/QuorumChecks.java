@@ -95,7 +95,7 @@ final class QuorumChecks {
         Predicate<ObservedMember> behind =
                 voter -> quorum.role(voter) == MemberState.BOOTING || quorum.role(voter) == MemberState.CATCHING_UP;
         return composer.refuse(Reason.NOT_CAUGHT_UP, restart.voters(behind.and(voter -> !voter.isAlone())))
-                .or(() -> checkRejoin(verdict -> false))
+                .or(() -> checkRejoin(new SilentFollowerLinks(state, now)::explain))
                 .or(() -> composer.refuse(Reason.NOT_CAUGHT_UP, restart.voters(behind)));
     }
 
@@ -118,6 +118,8 @@ final class QuorumChecks {
         return composer.refuse(
                         Reason.NOT_SERVING,
                         restart.voters(voter -> !voter.equals(target) && quorum.failsClients(voter)))
+                .or(() -> SilentFollowerLinks.refusal(target, quorum)
+                        .map(message -> composer.advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), message)))
                 .or(() -> composer.refuse(
                         Reason.MAJORITY_AT_RISK,
                         quorum.remaining() < quorum.majority() ? List.of(target.name()) : List.of()))

@@ -166,7 +166,8 @@ final class RestartQuorum {
     int connected(List<ObservedMember> staying) {
         int linksNeeded = majority() - 1;
         long connected = staying.stream()
-                .filter(voter -> linksWithin(voter, staying) >= linksNeeded)
+                .filter(voter ->
+                        linksWithin(voter, staying) - SilentFollowerLinks.doubted(voter, staying) >= linksNeeded)
                 .count();
         // If committee-size is lower than the number of apparent voters, some of them are learners.
         int hiddenLearners = Math.max(0, voters().size() - membership.votes());

@@ -160,6 +160,7 @@ final class SimulatedEtcd {
         signals.set(Signal.IN_GROUP, server.behaviour.votes() ? 1 : 0);
         if (server.behaviour.votes()) {
             signals.set(Signal.LEADS, follows && server.equals(leader) ? 1 : 0);
+            signals.set("follower-links-unproven", signals.get(Signal.LEADS));
             signals.set(Signal.HEARS_LEADER, follows ? 1 : 0);
             signals.set(Signal.LEARNER, servers.indexOf(server) >= voters ? 1 : 0);
             signals.set(Signal.UNREADY, server.behaviour == Behaviour.FAILS_CHECKS ? 1 : 0);

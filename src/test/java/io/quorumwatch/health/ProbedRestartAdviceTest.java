@@ -130,8 +130,9 @@ class ProbedRestartAdviceTest {
     }
 
     private void report(String name, List<Peer> members, boolean healthy, Connection connection) {
-        Signals signals =
-                Reading.of(name).with(Signal.LEADS, name.equals("a") ? 1 : 0).signals();
+        Signals.Builder builder = Reading.of(name).with(Signal.LEADS, name.equals("a") ? 1 : 0).signals().toBuilder();
+        builder.set("follower-links-unproven", builder.get(Signal.LEADS));
+        Signals signals = builder.build();
         Map<String, Boolean> links = new HashMap<>(Map.of("a", true, "b", true, "c", true));
         links.remove(name);
         ledger.hear(Records.reading(

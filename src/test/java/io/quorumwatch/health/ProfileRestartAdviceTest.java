@@ -29,9 +29,7 @@ class ProfileRestartAdviceTest {
             """);
         assertThat(advice(ledger, "server-2").warnings()).containsExactly("Rounds stop.");
         assertThat(advice(ledger, "server-1").message())
-                .isEqualTo(
-                        "2 of 3 voters keep serving; quorum needs 2. The links between the followers are not proven."
-                                + " If they are cut, the cluster has no leader until server-1 is back. server-1 leads. Rounds stop.");
+                .isEqualTo("2 of 3 voters keep serving; quorum needs 2. server-1 leads. Rounds stop.");
 
         ledger.hear(Reading.of("server-2").at(START).failed(ScrapeFailure.REFUSED));
         assertThat(advice(ledger, "server-2").warnings()).isEmpty();

@@ -51,12 +51,14 @@ public final class EtcdDeriver implements Deriver {
     private final RoundTrips roundTrips = new RoundTrips();
     private final EmptyLeaders emptyLeaders = new EmptyLeaders();
     private final @Nullable Duration probeInterval;
+    private final LinkHeartbeats heartbeats;
     private final ProbePlan probes;
     private final GrpcPort grpcPort;
     private List<PeerCertificate> certificates = List.of();
 
     public EtcdDeriver(ClusterConfig cluster) {
         probeInterval = cluster.options().probeEvery();
+        heartbeats = new LinkHeartbeats(cluster.pollEvery());
         emptyLeaders.setMembers(
                 cluster.members().stream().map(MemberConfig::name).toList());
         int port = cluster.parameters().grpcPort();
@@ -84,9 +86,17 @@ public final class EtcdDeriver implements Deriver {
                 .mapToDouble(EtcdMember::commitIndex)
                 .max()
                 .orElse(0);
+        LinkHeartbeats.Result linked = heartbeats.update(reading, page);
         MemberReading enriched = members.computeIfAbsent(
                         reading.member(), name -> new EtcdMember(probeInterval, grpcPort, new Gateway(passedRequests)))
-                .enrich(reading, look.probe(), page, highestCommit, roundTrips.update(reading, page), certificates);
+                .enrich(
+                        linked.reading(),
+                        look.probe(),
+                        page,
+                        highestCommit,
+                        roundTrips.update(reading, page),
+                        certificates,
+                        linked.unheard());
         if (look.probe() != null) {
             certificates = look.probe().peerCertificates();
         }
@@ -103,6 +113,7 @@ public final class EtcdDeriver implements Deriver {
     @Override
     public void scrapeFailed(Look scrape) {
         emptyLeaders.failed(scrape);
+        heartbeats.failed(scrape);
     }
 
     @Override
@@ -119,6 +130,7 @@ public final class EtcdDeriver implements Deriver {
     public void keepOnly(Set<String> names) {
         members.keySet().retainAll(names);
         roundTrips.keepOnly(names);
+        heartbeats.keepOnly(names);
         emptyLeaders.setMembers(names);
     }
 

@@ -15,6 +15,7 @@ import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.state.DiskSync;
 import io.quorumwatch.state.GatewayFailure;
+import io.quorumwatch.state.UnheardPeers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -69,7 +70,8 @@ final class EtcdMember {
             PageIndex page,
             double highestCommit,
             double secondSlowestLink,
-            List<PeerCertificate> knownCertificates) {
+            List<PeerCertificate> knownCertificates,
+            UnheardPeers unheard) {
         if (!Objects.equals(identity, reading.identity())) {
             identity = reading.identity();
             learner = null;
@@ -118,17 +120,17 @@ final class EtcdMember {
                 certificates,
                 snapshotsTo(reading, page),
                 List.of(),
-                allAttributes());
+                allAttributes(unheard));
         return reading.with(signals.build(), status);
     }
 
-    private Map<String, String> allAttributes() {
-        GatewayFailure failure = gateway.failure();
-        if (failure == null) {
-            return attributes;
-        }
+    private Map<String, String> allAttributes(UnheardPeers unheard) {
         Map<String, String> all = new TreeMap<>(attributes);
-        all.putAll(failure.attributes());
+        all.putAll(unheard.attributes());
+        GatewayFailure failure = gateway.failure();
+        if (failure != null) {
+            all.putAll(failure.attributes());
+        }
         return all;
     }
 

@@ -11,6 +11,7 @@ diagnoses:
   - io.quorumwatch.profile.etcd.PeerCertificateDiagnosis
 
 symptoms:
+  connectivity: {conditions: [link-heartbeats-missing]}
   progress: {conditions: [grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow]}
 
 causes:

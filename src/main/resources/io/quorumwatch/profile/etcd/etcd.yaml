@@ -146,6 +146,12 @@ signals:
   # Link heartbeats have no sender id. They continue while the Raft loop is blocked.
   link-heartbeat-bytes:
     - {metrics: [etcd_network_peer_received_bytes_total], how: sum, labels: {From: "0"}}
+  # How many peers' link heartbeats a member has lacked for 15 s, beyond the links that are known to be down.
+  peers-unheard:
+    - {metrics: [etcd_network_peer_received_bytes_total], how: derived}
+  # 1 on the leader, unless link heartbeats show the state of every link.
+  follower-links-unproven:
+    - {metrics: [etcd_server_is_leader], how: derived}
   fsync-wait-seconds:
     - {metrics: [etcd_disk_wal_fsync_duration_seconds_count], how: derived}
   # Low for a member whose only slow link leads to a peer with a slow network.
@@ -181,9 +187,9 @@ restart-advice:
   loopback-address: >-
     Fix it with `etcdctl member update {id} --peer-urls=URL`, using a URL that its peers reach. If it does not listen there, correct its
     --listen-peer-urls and restart it.
-  # Followers keep reporting a link that silently drops packets, until an election uses it.
+  # Followers keep reporting a link that silently drops packets, so only their heartbeats prove it.
   warn:
-    - signal: leads
+    - signal: follower-links-unproven
       message: The links between the followers are not proven. If they are cut, the cluster has no leader until {member} is back.
   # etcd serves clients only once it has had a leader.
   reads-without-leader:
@@ -237,6 +243,18 @@ rules:
     blind-spot: none
     summary: "{member} leads a new cluster without the data"
     description: It is the only voter of its cluster and accepts writes, while another running member last reported over twice its revision.
+  link-heartbeats-missing:
+    concern: bond
+    value: peers-unheard
+    above: 0
+    for: {warning: 15s}
+    # Restart advice counts the links that may be affected.
+    worsened-by-restart: none
+    blind-spot: none
+    summary: "{member} hears too few of its peers"
+    description: It receives link heartbeats from fewer peers than before, and the counts do not show which links are affected.
+    remedy: "Check the network and the firewall between {member} and the peer port of every other member, in both directions."
+    action: {inspect: network}
   grpc-requests-failing:
     concern: member
     value: &failure-ratio {ratio: [{rate: grpc-failures, window: 5m}, {rate: grpc-requests, window: 5m}]}

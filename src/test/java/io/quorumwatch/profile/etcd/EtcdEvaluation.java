@@ -56,6 +56,10 @@ final class EtcdEvaluation {
                 .formatted(committed, applied);
     }
 
+    ClusterConfig cluster() {
+        return cluster;
+    }
+
     void probes(Function<Integer, @Nullable ProbeResult> byMember) {
         probes = byMember;
     }
