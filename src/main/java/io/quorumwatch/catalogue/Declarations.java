@@ -27,7 +27,6 @@ import org.jspecify.annotations.Nullable;
  * @param wrongData the conditions that take a member out of its readiness route
  * @hidden
  */
-@SuppressWarnings("InvalidBlockTag") // The check does not know that a record may be hidden.
 public record Declarations(
         List<String> diagnoses,
         Set<String> loggedEvents,

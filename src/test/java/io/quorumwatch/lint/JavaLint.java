@@ -37,6 +37,8 @@ public final class JavaLint {
             "-Xplugin:ErrorProne",
             // InlineMe would add Error Prone's annotations to the library's dependencies.
             "-Xep:InlineMeSuggester:OFF",
+            // It rejects the standard tag @hidden, which keeps internal types out of the Javadoc.
+            "-Xep:InvalidBlockTag:OFF",
             "-Xep:CheckReturnValue:ERROR",
             "-XepOpt:CheckReturnValue:Packages=io.quorumwatch",
             "-XepOpt:NullAway:AnnotatedPackages=io.quorumwatch");
