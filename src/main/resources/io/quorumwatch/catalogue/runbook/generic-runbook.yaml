@@ -440,7 +440,7 @@ causes:
       action: [{run: pause-writes, of: none}, {stop: none}]
       then: {run: backup, of: all}
   history-lost:
-    summary: The {term:cluster} came back without entries that it had committed.
+    summary: The {term:cluster} came back without data that it had committed.
     when: [history-lost]
     explains: [connectivity, leadership, history]
     data-at-risk: true
