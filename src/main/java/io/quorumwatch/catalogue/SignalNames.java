@@ -11,6 +11,9 @@ public final class SignalNames {
     /** The member serves without peers. It stays 1 only beside the rest of the cluster. */
     public static final String ALONE = "alone";
 
+    /** The member's database has no room for the next write. */
+    public static final String DATABASE_AT_QUOTA = "database-at-quota";
+
     /** Some member holds the leader lock in the external store. */
     public static final String LOCKED = "locked";
 

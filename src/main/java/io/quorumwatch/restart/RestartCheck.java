@@ -219,8 +219,12 @@ final class RestartCheck {
         if (!quorum.targetIsDown() || isStale(target, notBefore)) {
             return Optional.empty();
         }
-        return Optional.of(
-                quorum.mayVote(target) ? composer.advice(Reason.ALREADY_DOWN, List.of()) : composer.nonVoter());
+        return new FullDatabase(restart, composer)
+                .checkStart()
+                .or(() -> Optional.of(
+                        quorum.mayVote(target)
+                                ? composer.advice(Reason.ALREADY_DOWN, List.of())
+                                : composer.nonVoter()));
     }
 
     /** What protects only the member's own role does not apply if no service is left to protect, or if another member has that role. */

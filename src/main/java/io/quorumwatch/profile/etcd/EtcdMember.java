@@ -8,6 +8,7 @@ import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.profile.reading.PageIndex;
@@ -121,6 +122,8 @@ final class EtcdMember {
                 snapshotsTo(reading, page),
                 List.of(),
                 allAttributes(unheard));
+        signals.set(
+                SignalNames.DATABASE_AT_QUOTA, FullDatabases.hasNoRoom(reading.signals(), status.alarmed()) ? 1 : 0);
         return reading.with(signals.build(), status);
     }
 

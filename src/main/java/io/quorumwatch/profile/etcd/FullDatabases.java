@@ -101,6 +101,11 @@ final class FullDatabases {
                 || signals.get(Signal.DATABASE_QUOTA_BYTES) - signals.get(Signal.DATABASE_BYTES) < LARGEST_WRITE;
     }
 
+    /** Whether the database is at its quota, or so close that it explains the alarm. */
+    static boolean hasNoRoom(Signals signals, boolean alarmed) {
+        return isAtQuota(signals) || (alarmed && mayRejectWrite(signals));
+    }
+
     private static boolean isAtQuota(Signals signals) {
         return signals.get(Signal.DATABASE_BYTES) / signals.get(Signal.DATABASE_QUOTA_BYTES) >= FULL;
     }

@@ -462,6 +462,15 @@ remedies:
     - if: [detail.votes=1, detail.voter=true]
       step: "{member} is the only voter, so keep its data directory, and take any --force-new-cluster out of its settings. {start}."
       action: {start: member}
+    - if: [signal.database-at-quota]
+      brief: >-
+        Defragment {member} offline, or raise its quota if it missed the compaction, and then start it. Its full database would block all writes.
+      step: >-
+        The database of {member} was at its quota, so its start can raise NOSPACE and block all writes. Defragment it offline
+        (`etcdutl defrag --data-dir DATA_DIR`, etcdctl in 3.4), or raise its --quota-backend-bytes if it missed the compaction. Then start it
+        without approval.
+      action: {inspect: data}
+      then: {start: member}
     - if: [detail.maybe_removed=true]
       step: "{start}. If `etcdctl member list` does not show it, it was removed, so take it out of the agent's configuration instead."
       action: {start: member}

@@ -157,6 +157,9 @@ signals:
   # Low for a member whose only slow link leads to a peer with a slow network.
   second-slowest-link-seconds:
     - {metrics: [etcd_network_peer_round_trip_time_seconds_sum, etcd_network_peer_round_trip_time_seconds_count], how: derived}
+  # 1 if the database has no room for the next write.
+  database-at-quota:
+    - {metrics: [etcd_server_quota_backend_bytes], how: derived}
   # From the probe of the peer port, which is found by the member's id.
   peer-certificate-wrong-name:
     - {metrics: [etcd_server_id], how: derived}
