@@ -93,11 +93,16 @@ public record AccessFiles(FileSystem files, Duration handshakeTimeout) {
     }
 
     private Future<?> authority(Access access, ClientSSLOptions options) {
+        return authorities(access)
+                .map(file -> file.map(certificates -> options.setTrustOptions(
+                        new ChainReportingTrust(new PemTrustOptions().addCertValue(certificates)))));
+    }
+
+    /** Returns the content of {@code ca-file}; empty if servers are not verified with one. */
+    public Future<Optional<Buffer>> authorities(Access access) {
         return access.caFile() == null || access.insecureSkipVerify()
-                ? Future.succeededFuture()
-                : read(access.caFile())
-                        .map(certificates -> options.setTrustOptions(
-                                new ChainReportingTrust(new PemTrustOptions().addCertValue(certificates))));
+                ? Future.succeededFuture(Optional.empty())
+                : read(access.caFile()).map(Optional::of);
     }
 
     private Future<?> identity(Access access, ClientSSLOptions options) {

@@ -149,6 +149,7 @@ final class QuorumChecks {
     /** Checks what can keep the restarted member out, or get worse while it is away. */
     private Optional<RestartAdvice> checkRejoin(Predicate<Verdict> tolerated) {
         return composer.refuse(Reason.CERTIFICATE_EXPIRED, restart.voters(this::hasExpiredCertificate))
+                .or(new ExpiredAuthority(restart, composer)::check)
                 .or(() -> checkConditions(tolerated))
                 .or(() -> composer.refuse(Reason.MEMBERSHIP_UNKNOWN, conflictingLists()));
     }

@@ -58,7 +58,7 @@ member-unstable: A {term:member} stays unready, or fails again before it has ser
 connections-failing: A member responds on the agent's existing connection, but not on a new one.
 client-check-failing: A check is denied, locked, misconfigured, or fails while the member serves other clients. It no longer detects outages.
 certificate-expiring: >-
-  A member's TLS certificate, or an authority in its chain, expires in less than {certificate-warning-hours} hours. It pages below
+  A member's TLS certificate, or an authority in its chain or in `ca-file`, expires in less than {certificate-warning-hours} hours. It pages below
   {certificate-page-hours} hours. After expiry, new connections fail. The agent's client certificate for that member also counts, but only warns.
 quorum-writes-lost: Too few {term:followers} acknowledge the {term:leader}'s writes, so every write waits for object storage and is slower.
 object-storage-behind: >-

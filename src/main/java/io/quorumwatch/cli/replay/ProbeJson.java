@@ -41,6 +41,7 @@ final class ProbeJson {
         }
         writeTime(json, "certificate_expiry", connection.certificateExpiry());
         writeTime(json, "client_certificate_expiry", connection.clientCertificateExpiry());
+        writeTime(json, "ca_file_expiry", probe.authorityExpiry());
         for (PeerCertificate certificate : probe.peerCertificates()) {
             ObjectNode each =
                     json.withArrayProperty("peer_certificates").addObject().put("url", certificate.url());
@@ -89,7 +90,8 @@ final class ProbeJson {
                         time(probe.path("client_certificate_expiry")),
                         cause),
                 responses,
-                readPeerCertificates(probe));
+                readPeerCertificates(probe),
+                time(probe.path("ca_file_expiry")));
     }
 
     /** Writes the optional field {@code checks}: the latest result of each kind. */

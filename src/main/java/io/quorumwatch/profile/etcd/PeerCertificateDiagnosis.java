@@ -13,6 +13,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.AuthorityExpiry;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -46,7 +47,9 @@ public final class PeerCertificateDiagnosis implements Diagnosis {
             MemberEntries.of(file.state(), member.name()).filter(Peer::usesTls).ifPresent(entry -> {
                 hypotheses.add(invalid(file, member, entry, now));
                 Verdict verdict = file.verdicts().of(Condition.CERTIFICATE_EXPIRING, member.name());
-                if (verdict == null || !verdict.evidence().containsKey("client_certificate")) {
+                if (verdict == null
+                        || !(verdict.evidence().containsKey("client_certificate")
+                                || verdict.evidence().containsKey(AuthorityExpiry.EVIDENCE))) {
                     expiring(member, entry, now).ifPresent(hypotheses::add);
                 }
             });

@@ -25,6 +25,7 @@ import io.quorumwatch.source.scrape.PageFormat;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ReaderContext;
 import io.quorumwatch.source.scrape.RequestPlan;
+import io.quorumwatch.state.AuthorityExpiry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -232,6 +233,9 @@ public final class ClusterReader implements LookReader {
         Signals.Builder signals = signals(look, page, derivation, memory);
         if (!Double.isNaN(skew)) {
             signals.set(ClockSkews.SIGNAL, skew);
+        }
+        if (look.probe() != null) {
+            AuthorityExpiry.set(signals, look.probe().authorityExpiry());
         }
         Map<String, Boolean> links = profile.groupRoles().contains(role)
                 ? links(member, page, derivation, memory, signals, look.answeredAt())

@@ -80,7 +80,8 @@ final class MemberClock {
                         failed.clientCertificateExpiry(),
                         reviewed),
                 probe.responses(),
-                probe.peerCertificates());
+                probe.peerCertificates(),
+                probe.authorityExpiry());
     }
 
     ClientCheck review(ClientCheck check) {

@@ -60,7 +60,9 @@ final class MemberProber {
 
     @Nullable
     ProbeResult latest() {
-        return latest == null ? null : new ProbeResult(latest.connection(), latest.responses(), peers.results());
+        return latest == null
+                ? null
+                : new ProbeResult(latest.connection(), latest.responses(), peers.results(), probe.authorityExpiry());
     }
 
     boolean addsInformation() {

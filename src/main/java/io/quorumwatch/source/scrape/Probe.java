@@ -25,6 +25,7 @@ final class Probe {
     private final ProbePlan plan;
     private final HttpMethod connectionTest;
     private final HttpSession session;
+    private final IssuingAuthority authority = new IssuingAuthority();
     private @Nullable Instant certificateExpiry;
     private @Nullable Instant clientCertificateExpiry;
 
@@ -44,6 +45,12 @@ final class Probe {
     /** Whether a probe shows more than the first scrape on a new connection does. */
     boolean addsInformation() {
         return target.tls() || !plan.requests().isEmpty();
+    }
+
+    /** As of the latest successful handshake, and of the file at the latest attempt. */
+    @Nullable
+    Instant authorityExpiry() {
+        return authority.expiry();
     }
 
     /** The future never fails. After an error, the result has the responses received so far. */
@@ -97,7 +104,16 @@ final class Probe {
                     certificateExpiry =
                             TlsSessions.certificateExpiry(open.http().sslSession(), now);
                     clientCertificateExpiry = TlsSessions.clientCertificateExpiry(open.http(), now);
-                });
+                    authority.onHandshake(open.http().sslSession());
+                })
+                .eventually(this::readAuthorities);
+    }
+
+    /** Also after a failed handshake, so that a renewed file counts while the member rejects the agent. */
+    private Future<?> readAuthorities() {
+        return target.tls()
+                ? connector.access.authorities(target.access()).onSuccess(file -> file.ifPresent(authority::onFile))
+                : Future.succeededFuture();
     }
 
     private static Future<Void> sendRemaining(

@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.ScrapeFailure;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -12,13 +13,22 @@ import org.jspecify.annotations.Nullable;
  *
  * @param responses by {@link ProbePlan.Request#name()}; requests after the first one without a response are not sent and have no entry
  * @param peerCertificates the latest results for the peer ports of the whole cluster
+ * @param authorityExpiry see {@link IssuingAuthority#expiry()}
  */
 public record ProbeResult(
-        Connection connection, Map<String, Response> responses, List<PeerCertificate> peerCertificates) {
+        Connection connection,
+        Map<String, Response> responses,
+        List<PeerCertificate> peerCertificates,
+        @Nullable Instant authorityExpiry) {
 
     public ProbeResult {
         responses = Map.copyOf(responses);
         peerCertificates = List.copyOf(peerCertificates);
+    }
+
+    /** A result without the expiry of a CA. */
+    public ProbeResult(Connection connection, Map<String, Response> responses, List<PeerCertificate> peerCertificates) {
+        this(connection, responses, peerCertificates, null);
     }
 
     /** A result without peer certificates. */

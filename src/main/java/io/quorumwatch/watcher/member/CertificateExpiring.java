@@ -14,13 +14,14 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.AuthorityExpiry;
 import io.quorumwatch.watcher.rule.Evidence;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** True for a member if its certificate, or the agent's own for it, has expired or will within {@link Limit#CERTIFICATE_WARNING_HOURS}. */
+/** True for a member if its certificate, its CA in {@code ca-file}, or the agent's own certificate for it, has expired or will within {@link Limit#CERTIFICATE_WARNING_HOURS}. */
 final class CertificateExpiring implements ScrapedMemberRule {
 
     private static final double SECONDS_PER_HOUR = 3600;
@@ -63,8 +64,8 @@ final class CertificateExpiring implements ScrapedMemberRule {
 
     /** The member's certificate comes first, because its expiry stops clients. The agent's own only warns, and so does one that no check verifies. */
     private static void evaluateDates(Instant now, WatchPlan plan, MemberReading reading, Findings findings) {
-        Certificate first = earliest(reading.status(), false);
-        Certificate verified = earliest(reading.status(), true);
+        Certificate first = earliest(reading, false);
+        Certificate verified = earliest(reading, true);
         Instant expiry = first == null ? null : first.expiry();
         Instant own = ownExpiry(reading.status());
         double warningHours = plan.limit(Limit.CERTIFICATE_WARNING_HOURS);
@@ -88,19 +89,23 @@ final class CertificateExpiring implements ScrapedMemberRule {
         }
     }
 
-    /** If two ports have the same certificate, the scraped one stands for both. */
-    private static @Nullable Certificate earliest(MemberStatus status, boolean onlyVerified) {
+    /** If two ports have the same certificate, the scraped one stands for both. A CA that the member sends counts as part of its chain. */
+    private static @Nullable Certificate earliest(MemberReading reading, boolean onlyVerified) {
+        MemberStatus status = reading.status();
         Instant scraped = status.certificateExpiry();
-        Certificate earliest = scraped == null ? null : new Certificate(scraped, false);
+        Certificate earliest = scraped == null ? null : new Certificate(scraped, null);
         for (ClientCheck check : status.checks()) {
             ServerCertificate presented = check.serverCertificate();
             if (presented != null
                     && (presented.verified() || !onlyVerified)
                     && (earliest == null || presented.expiry().isBefore(earliest.expiry()))) {
-                earliest = new Certificate(presented.expiry(), true);
+                earliest = new Certificate(presented.expiry(), CLIENT_PORT);
             }
         }
-        return earliest;
+        Instant authority = AuthorityExpiry.of(reading.signals());
+        return authority != null && (earliest == null || authority.isBefore(earliest.expiry()))
+                ? new Certificate(authority, AuthorityExpiry.EVIDENCE)
+                : earliest;
     }
 
     /** A check may use a certificate that scrapes do not. */
@@ -123,15 +128,14 @@ final class CertificateExpiring implements ScrapedMemberRule {
     }
 
     private static Map<String, Object> describe(Certificate certificate, Instant now) {
-        return evidence(certificate.expiry(), now)
-                .with(CLIENT_PORT, certificate.ofCheck() ? true : null)
-                .get();
+        Evidence evidence = evidence(certificate.expiry(), now);
+        return (certificate.place() == null ? evidence : evidence.with(certificate.place(), true)).get();
     }
 
     private static Evidence evidence(@Nullable Instant expiry, Instant now) {
         return new Evidence().with("expires_at", expiry).with("expired", expiry == null ? null : now.isAfter(expiry));
     }
 
-    /** One of the member's certificates, and whether only a client check has seen it. */
-    private record Certificate(Instant expiry, boolean ofCheck) {}
+    /** One of the member's certificates, and the evidence key that says where it is, unless the probes have seen it. */
+    private record Certificate(Instant expiry, @Nullable String place) {}
 }

@@ -4,7 +4,7 @@ extends: raft
 service: {needs: majority}
 topology: leader
 # Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
-capabilities: [forwards-to-leader]
+capabilities: [forwards-to-leader, rejects-expired-ca]
 terminology: {member: server}
 
 # Consul exports Prometheus metrics only if configured to, so the profile reads only the API.

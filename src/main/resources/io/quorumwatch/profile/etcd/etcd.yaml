@@ -3,7 +3,7 @@
 extends: raft
 service: {needs: majority}
 version: {minimum: 3.4.0, metric: etcd_server_version, label: server_version}
-capabilities: [membership-list, directed-links]
+capabilities: [membership-list, directed-links, rejects-expired-ca]
 # Declares the API probes, and falls back to metrics where they are unavailable.
 deriver: {name: etcd}
 java-rules: [io.quorumwatch.profile.etcd.AlarmRules]

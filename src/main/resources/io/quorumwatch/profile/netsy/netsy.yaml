@@ -7,7 +7,7 @@ extends: raft
 # Without Replicas, the Primary writes synchronously to object storage. Only a failover needs a majority.
 service: {needs: primary}
 # Only the lines of a node's last start show whether it loaded every record.
-capabilities: [log-since-start]
+capabilities: [log-since-start, rejects-expired-ca]
 terminology: {member: node, leader: Primary, follower: Replica, link: replication stream, index: committed revision}
 
 roles: {all: [node], default: node, voters: [node], in-group: [node]}

@@ -4,7 +4,7 @@ extends: raft
 service: {needs: majority}
 topology: leader
 # Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
-capabilities: [forwards-to-leader]
+capabilities: [forwards-to-leader, rejects-expired-ca]
 terminology: {member: server}
 
 # Nomad's Raft gauges are refreshed every 10 s and outlive leadership by a minute, so the profile reads only the API.
