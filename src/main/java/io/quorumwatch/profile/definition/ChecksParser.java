@@ -25,6 +25,7 @@ final class ChecksParser {
                 "port",
                 "when",
                 "needs-credentials",
+                "waits-for-log",
                 "hint",
                 "blind-spot",
                 "method",
@@ -57,6 +58,7 @@ final class ChecksParser {
                 node.get("port").texts(),
                 node.get("when").optionalText(),
                 node.get("needs-credentials").flag(),
+                node.get("waits-for-log").flag(),
                 node.get("hint").optionalText(),
                 new CheckSpec.Http(
                         method,

@@ -10,12 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Spaces out a check that waits for a Raft log which stands still. The server keeps a socket for each abandoned request until the log moves.
- * Scrapes show when it does, so the check is then repeated at once, and the recovery is seen no later. Pure.
+ * Scrapes show when it does, so the check is then repeated at once, and the recovery is seen no later. Any other check keeps its retries,
+ * because the log of an idle cluster stands still too, and would never show its recovery. Pure.
  */
 final class BlockedCheck {
 
     /** A shorter fault keeps the usual retries. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final boolean waitsForLog;
 
     /** The member's place in the log; empty unless its latest scrape has shown one. */
     private List<Double> position = List.of();
@@ -23,9 +26,13 @@ final class BlockedCheck {
     private @Nullable Long blockedSinceNanos;
     private boolean delayed;
 
+    BlockedCheck(CheckSpec spec) {
+        waitsForLog = spec.waitsForLog();
+    }
+
     /** Returns whether a check that is being delayed must run now. */
     boolean endsWith(MemberReading reading) {
-        List<Double> next = reading.seen() && reading.signals().has(Signal.COMMIT_INDEX)
+        List<Double> next = waitsForLog && reading.seen() && reading.signals().has(Signal.COMMIT_INDEX)
                 ? Stream.of(Signal.COMMIT_INDEX, Signal.APPLIED_INDEX, Signal.TERM, Signal.LEADS, Signal.HEARS_LEADER)
                         .map(reading.signals()::get)
                         .toList()

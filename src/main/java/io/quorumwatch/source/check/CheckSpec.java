@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param ports numbers, and names of parameters or signals; the first with a value replaces the port of the member's URL
  * @param when a signal without which the check does not run
+ * @param waitsForLog whether the server holds an abandoned request until its Raft log moves
  * @param hint what to do if the check is denied
  */
 public record CheckSpec(
@@ -17,6 +18,7 @@ public record CheckSpec(
         List<String> ports,
         @Nullable String when,
         boolean needsCredentials,
+        boolean waitsForLog,
         @Nullable String hint,
         Http http) {
 

@@ -74,7 +74,7 @@ public final class Checker {
     private final @Nullable WriteCheck write;
     private final Duration interval;
     private final Runner runner;
-    private final BlockedCheck blocked = new BlockedCheck();
+    private final BlockedCheck blocked;
 
     private Signals signals = Signals.NONE;
     private @Nullable List<Boolean> situation;
@@ -95,6 +95,7 @@ public final class Checker {
         this.endpoint = endpoint;
         this.onResult = onResult;
         check = spec.protocol().factory.apply(spec);
+        blocked = new BlockedCheck(spec);
         write = spec.kind() == Kind.WRITE ? shared.cluster().options().writeCheck() : null;
         interval = Objects.requireNonNull(interval(spec, shared.cluster()));
         runner = new Runner(
@@ -155,8 +156,7 @@ public final class Checker {
         signals = reading.seen() ? reading.signals() : signals;
         updatePort();
         List<Boolean> now = List.of(reading.seen(), applies(), signal(SignalNames.STATE_UNKNOWN) > 0);
-        // Only a request over HTTP is known to wait for the log that scrapes show.
-        boolean unblocked = spec.protocol() == Protocol.HTTP && blocked.endsWith(reading);
+        boolean unblocked = blocked.endsWith(reading);
         if (!now.equals(situation) || reading.restarted() || unblocked) {
             situation = now;
             var unused = runner.runSoon();

@@ -22,6 +22,7 @@ checks:
   # The leader confirms its quorum for a consistent read. An absent node needs no permission.
   read:
     path: "/v1/catalog/node/quorumwatch?consistent"
+    waits-for-log: true
     failed: &unavailable
       - No cluster leader
       - Raft leader not found in server lookup mapping
@@ -36,6 +37,7 @@ checks:
     path: /v1/kv/quorumwatch/check
     body: "1"
     expect: "true"
+    waits-for-log: true
     failed: *unavailable
     hint: Give the token the policy `key "quorumwatch/check" { policy = "write" }`.
     blind-spot: a fault that rejects only writes goes unnoticed

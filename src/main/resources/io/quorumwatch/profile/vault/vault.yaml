@@ -46,6 +46,7 @@ checks:
       - raft is already shutdown
     # A standby that cannot forward, as during a failover, redirects to the active node, which has its own check.
     skipped: [307]
+    waits-for-log: true
     needs-credentials: true
     hint: Use a service token whose policy grants create and update on cubbyhole/quorumwatch.
     blind-spot: a leader whose disk hangs is noticed only while clients keep writing

@@ -7,15 +7,21 @@ import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.Parameters;
+import io.quorumwatch.profile.Profiles;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongToDoubleFunction;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BlockedCheckTest {
 
-    private final BlockedCheck blocked = new BlockedCheck();
+    private BlockedCheck blocked = of("consul", ClientCheck.Kind.WRITE);
 
     @Test
     void aLogThatStandsStillForADayGetsFewRequestsAndOneMoreWhenItMoves() {
@@ -37,6 +43,39 @@ class BlockedCheckTest {
         assertThat(attemptsIn(hour, second -> 7, Fault.FILTERED))
                 .as("nothing was sent")
                 .isEqualTo(515);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"consul, READ", "vault, WRITE"})
+    void everyCheckThatHoldsASocketIsSpacedOut(String profile, ClientCheck.Kind kind) {
+        blocked = of(profile, kind);
+
+        assertThat(attemptsIn(Duration.ofDays(1), second -> 7, null)).isLessThan(20);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"nomad, READ", "vault, CONNECT", "etcd, WRITE"})
+    void anIdleLogDoesNotDelayTheRecoveryOfOtherChecks(String profile, ClientCheck.Kind kind) {
+        blocked = of(profile, kind);
+
+        assertThat(attemptsIn(Duration.ofHours(1), second -> 7, null)).isEqualTo(515);
+    }
+
+    private static BlockedCheck of(String profile, ClientCheck.Kind kind) {
+        ClusterConfig cluster = new ClusterConfig(
+                "c",
+                profile,
+                Duration.ofSeconds(1),
+                Duration.ofSeconds(1),
+                false,
+                new Parameters(Profiles.load().profile(profile).terms().defaults()),
+                Map.of(),
+                List.of(),
+                null);
+        return new BlockedCheck(Profiles.load().readerFor(cluster).requests().checks().stream()
+                .filter(check -> check.kind() == kind)
+                .findFirst()
+                .orElseThrow());
     }
 
     /** Each attempt takes 5 s, and is usually repeated after 2 s. */
