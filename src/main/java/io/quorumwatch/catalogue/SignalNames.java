@@ -14,6 +14,12 @@ public final class SignalNames {
     /** The member's database has no room for the next write. */
     public static final String DATABASE_AT_QUOTA = "database-at-quota";
 
+    /** The writes that have reached Raft on the leader. A counter, unless the member also reports {@link #WRITE_ATTEMPTS_PERIOD}. */
+    public static final String WRITE_ATTEMPTS = "write-attempts";
+
+    /** The start of the last finished period, which is then all that {@link #WRITE_ATTEMPTS} covers. */
+    public static final String WRITE_ATTEMPTS_PERIOD = "write-attempts-period";
+
     /** Some member holds the leader lock in the external store. */
     public static final String LOCKED = "locked";
 

@@ -1,5 +1,8 @@
 package io.quorumwatch.state;
 
+import static io.quorumwatch.catalogue.SignalNames.WRITE_ATTEMPTS;
+import static io.quorumwatch.catalogue.SignalNames.WRITE_ATTEMPTS_PERIOD;
+
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
@@ -18,10 +21,6 @@ record WriteAttempts(double index, double term, Instant movedAt, int periods, In
 
     static final WriteAttempts NONE = new WriteAttempts(Double.NaN, Double.NaN, Instant.MIN, 0, Instant.MIN);
 
-    /** A counter, unless the member also reports {@link #PERIOD_START}. Then it covers only the last finished period. */
-    private static final String ATTEMPTS = "write-attempts";
-
-    private static final String PERIOD_START = "write-attempts-period";
     private static final Duration PERIOD = Duration.ofSeconds(10);
 
     boolean areStuck() {
@@ -31,7 +30,7 @@ record WriteAttempts(double index, double term, Instant movedAt, int periods, In
     /** Returns the count after a successful scrape. */
     WriteAttempts with(ObservedMember member, Instant now) {
         Signals signals = member.signals();
-        if (!signals.isTrue(Signal.LEADS) || (Double.isNaN(index) && !signals.has(ATTEMPTS))) {
+        if (!signals.isTrue(Signal.LEADS) || (Double.isNaN(index) && !signals.has(WRITE_ATTEMPTS))) {
             return NONE;
         }
         double currentTerm = signals.has(Signal.TERM) ? signals.get(Signal.TERM) : term;
@@ -47,14 +46,14 @@ record WriteAttempts(double index, double term, Instant movedAt, int periods, In
         if (previous == null) {
             return false;
         }
-        if (signals.has(PERIOD_START)) {
+        if (signals.has(WRITE_ATTEMPTS_PERIOD)) {
             // A new summary was read after the previous scrape, and its period began up to two periods before that.
-            return signals.get(ATTEMPTS) > 0
-                    && signals.get(PERIOD_START) > previous.signals().get(PERIOD_START)
+            return signals.get(WRITE_ATTEMPTS) > 0
+                    && signals.get(WRITE_ATTEMPTS_PERIOD) > previous.signals().get(WRITE_ATTEMPTS_PERIOD)
                     && !previous.answeredAt().isBefore(movedAt.plus(PERIOD.multipliedBy(2)));
         }
         Instant earliest = periods == 0 ? movedAt : countedAt.plus(PERIOD);
-        return signals.get(ATTEMPTS) > previous.signals().get(ATTEMPTS)
+        return signals.get(WRITE_ATTEMPTS) > previous.signals().get(WRITE_ATTEMPTS)
                 && !previous.answeredAt().isBefore(earliest)
                 && (periods == 0 || !now.isBefore(movedAt.plus(PERIOD.multipliedBy(2))));
     }

@@ -3,6 +3,7 @@ package io.quorumwatch.source.check;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.SignalNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,6 +24,10 @@ final class BlockedCheck {
     /** The member's place in the log; empty unless its latest scrape has shown one. */
     private List<Double> position = List.of();
 
+    /** The leader's count of writes that have reached Raft, now and when the log last moved; NaN if the member has none. */
+    private double attempts = Double.NaN;
+
+    private double attemptsAtMove = Double.NaN;
     private @Nullable Long blockedSinceNanos;
     private boolean delayed;
 
@@ -40,7 +45,11 @@ final class BlockedCheck {
         boolean moved = !next.equals(position);
         boolean due = moved && delayed;
         position = next;
+        attempts = reading.signals().has(SignalNames.WRITE_ATTEMPTS_PERIOD)
+                ? Double.NaN
+                : reading.signals().get(SignalNames.WRITE_ATTEMPTS);
         if (moved) {
+            attemptsAtMove = attempts;
             blockedSinceNanos = null;
             delayed = false;
         }
@@ -51,7 +60,9 @@ final class BlockedCheck {
     Duration delayAfter(@Nullable ClientCheck result, long nanos) {
         boolean abandoned =
                 result != null && result.outcome() == ClientCheck.Outcome.TIMED_OUT && result.fault() == null;
-        if (!abandoned || position.isEmpty()) {
+        // A write that hangs before Raft, as on Vault's audit device, is dropped at the repair and never moves the log.
+        boolean hangsElsewhere = attempts == attemptsAtMove;
+        if (!abandoned || position.isEmpty() || hangsElsewhere) {
             blockedSinceNanos = null;
         } else if (blockedSinceNanos == null) {
             blockedSinceNanos = nanos;

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class BlockedCheckTest {
 
     private BlockedCheck blocked = of("consul", ClientCheck.Kind.WRITE);
+    private LongToDoubleFunction writeAttempts = second -> Double.NaN;
 
     @Test
     void aLogThatStandsStillForADayGetsFewRequestsAndOneMoreWhenItMoves() {
@@ -61,6 +62,17 @@ class BlockedCheckTest {
         assertThat(attemptsIn(Duration.ofHours(1), second -> 7, null)).isEqualTo(515);
     }
 
+    @Test
+    void aLeadersWriteIsSpacedOutOnlyIfWritesHaveReachedRaft() {
+        blocked = of("vault", ClientCheck.Kind.WRITE);
+        writeAttempts = second -> 39;
+        assertThat(attemptsIn(Duration.ofHours(1), second -> 42, null)).isEqualTo(515);
+
+        blocked = of("vault", ClientCheck.Kind.WRITE);
+        writeAttempts = second -> second == 0 ? 39 : 40;
+        assertThat(attemptsIn(Duration.ofDays(1), second -> 42, null)).isLessThan(20);
+    }
+
     private static BlockedCheck of(String profile, ClientCheck.Kind kind) {
         ClusterConfig cluster = new ClusterConfig(
                 "c",
@@ -93,7 +105,7 @@ class BlockedCheckTest {
                 null);
         int attempts = 0;
         for (long second = 0; second < fault.toSeconds(); attempts++) {
-            var unused = blocked.endsWith(reading(index.applyAsDouble(second)));
+            var unused = blocked.endsWith(reading(index.applyAsDouble(second), writeAttempts.applyAsDouble(second)));
             second += 5
                     + Math.max(
                             2,
@@ -105,8 +117,13 @@ class BlockedCheckTest {
     }
 
     private static MemberReading reading(double index) {
+        return reading(index, Double.NaN);
+    }
+
+    private static MemberReading reading(double index, double attempts) {
         Signals.Builder signals = new Signals.Builder();
         signals.set("commit-index", index);
+        signals.set("write-attempts", attempts);
         return new MemberReading(
                 "c",
                 "m",
