@@ -57,8 +57,10 @@ final class EmptyQuorum {
             servers.replaceAll((other, known) -> other.equals(name) ? known : new Server());
         }
         if (server.highestZxid == 0) {
-            // A replacement under a new name has no earlier zxid of its own to fall below.
+            // A replacement under a new name has no earlier zxid of its own to fall below. One that serves may be in
+            // another ensemble.
             server.highestZxid = servers.values().stream()
+                    .filter(each -> each.state != State.SERVES)
                     .mapToLong(each -> each.highestZxid)
                     .max()
                     .orElse(0);

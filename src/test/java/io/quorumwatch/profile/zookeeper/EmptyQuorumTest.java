@@ -46,6 +46,17 @@ class EmptyQuorumTest {
     }
 
     @Test
+    void removingAServerOfAnotherEnsembleIsNoLoss() {
+        quorum.setMembers(List.of("foreign", "d"));
+        quorum.serves("foreign", 9 * EPOCH, false, NOW);
+        quorum.serves("d", EPOCH, true, NOW);
+        quorum.setMembers(List.of("d"));
+        quorum.serves("d", EPOCH + 1, true, NOW);
+
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
     void anEmptyFollowerIsNoLoss() {
         quorum.serves("b", 0, false, NOW);
         quorum.serves("a", 3 * EPOCH, true, NOW);
