@@ -606,7 +606,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the cluster restarted without some of its committed data{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: After a restart, the leader and a majority have a lower commit index than before. They were started with empty data directories or restored from a snapshot. The condition resolves when the old index is reached, or after 15 minutes; that does not mean that the data is back. Unless you restored it on purpose, stop the clients that write and keep all data of every member, old and new. Check that each member has its original data directory, and that it is mounted (`findmnt`). If not, stop all of them and start them on the original directories, which needs no approval. Only if those are gone, restore a backup. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: After a restart, the leader and a majority have a lower commit index than before. They were started with empty data directories or restored from a snapshot. The condition resolves when the old index is reached, or after 15 minutes; that does not mean that the data is back. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchHistoryRewritten
         expr: quorumwatch:condition_firing:alerting{condition="history-rewritten"}
         labels:
@@ -1334,7 +1334,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a failover left WAL of the node behind{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The former primary was seen beyond the position at which the new timeline forked. That WAL may hold acknowledged writes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The former primary was seen beyond the position at which the new timeline forked. That WAL may hold acknowledged writes. Copy the data directory of the former primary if it has not rejoined, because rejoining discards that WAL. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchWatcherBlind
         expr: quorumwatch:condition_firing:alerting{condition="watcher-blind"}
         labels:

@@ -78,7 +78,11 @@ public final class Figures {
     /** Evidence that, when true, makes a {@code not_ready} condition merely {@code affected}: the cluster serves regardless. */
     public static final String CLUSTER_SERVING = "cluster_serving";
 
-    /** A clause on a lasting result of the condition, which the incident's resolution repeats. */
+    /**
+     * A clause on a lasting result of the condition, which the incident's resolution repeats.
+     *
+     * @hidden
+     */
     public static final String OUTCOME = "outcome";
 
     /**

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param auxiliaryRoles the roles whose members are deployed several at a time
  * @param dropoutWait how long a voter that responded but did not serve blocks the restart of its peers; zero for the usual wait
  * @param startPause null if members may start under writes
+ * @param fullDatabaseRepair how to make room in the database of a stopped member; empty if the profile does not say
  * @param wrongData the conditions that take a member out of its readiness route
  * @hidden
  */
@@ -38,6 +39,7 @@ public record Declarations(
         Set<String> auxiliaryRoles,
         Duration dropoutWait,
         @Nullable StartPause startPause,
+        String fullDatabaseRepair,
         Map<String, WrongDataScope> wrongData) {
 
     /** When a condition proves that its subjects are the ones with the wrong data. */
@@ -89,6 +91,7 @@ public record Declarations(
                         .map(pause -> new StartPause(
                                 pause.get("signal").text(), pause.get("message").text()))
                         .orElse(null),
+                restartAdvice(files, "full-database").map(ProfileNode::text).orElse(""),
                 readWrongData(files));
     }
 

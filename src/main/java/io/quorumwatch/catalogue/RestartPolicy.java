@@ -171,6 +171,7 @@ public record RestartPolicy(
                     "needs-dcs",
                     "reads-without-leader",
                     "shard",
+                    "full-database",
                     "loopback-address",
                     "dropout-wait",
                     "pause-writes-for-start");
@@ -220,6 +221,7 @@ public record RestartPolicy(
     /** What {@link Declarations} reads must fail when the profile loads, and not in a refusal. */
     private static void validateDeclarations(ProfileNode section, Catalogue catalogue) {
         var unusedText = section.get("loopback-address").optionalText();
+        unusedText = section.get("full-database").optionalText();
         var unusedWait = section.get("dropout-wait").optionalDuration();
         if (section.has("pause-writes-for-start")) {
             var unusedPause = reads(section.get("pause-writes-for-start"), catalogue);

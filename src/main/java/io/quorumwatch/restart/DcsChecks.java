@@ -32,7 +32,7 @@ record DcsChecks(RestartCase restart, AdviceComposer composer, DcsHealth health)
         }
         return Optional.of("The DCS has not stored the WAL position of " + Prose.list(trailing)
                 + " for more than two loop_wait, so it may reject writes. Without it, stopping " + target
-                + " can stop writes. Check the DCS; for etcd, run `etcdctl alarm list`."
+                + " can stop writes. Check that the DCS has free space and no alarm."
                 + " This ends when the DCS has current positions again.");
     }
 }

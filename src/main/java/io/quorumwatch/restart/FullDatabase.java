@@ -1,5 +1,6 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
@@ -27,9 +28,8 @@ record FullDatabase(RestartCase restart, AdviceComposer composer) {
                 Reason.PROFILE_CONSTRAINT,
                 List.of(target.name()),
                 target.name()
-                        + " stopped with its database at the quota, so its start can raise NOSPACE and stop all writes."
-                        + " Defragment it offline (`etcdutl defrag --data-dir DATA_DIR`, etcdctl in 3.4), or raise its"
-                        + " --quota-backend-bytes if it missed the compaction.",
+                        + " stopped with its database at the quota, so its start can raise NOSPACE and stop all writes. "
+                        + Declarations.of(state.plan().catalogue()).fullDatabaseRepair(),
                 "The agent cannot see that repair, so then start it without approval."));
     }
 }

@@ -446,14 +446,16 @@ causes:
     data-at-risk: true
     before: wrong-group
     remedy:
-      brief: &keep-all-data Unless you restored it on purpose, stop the clients that write and keep all data of every {term:member}, old and new.
-      step:
-        - *keep-all-data
-        - >-
+      - if: [history-lost]
+        brief: &keep-all-data Unless you restored it on purpose, stop the clients that write and keep all data of every {term:member}, old and new.
+        backup: [*keep-all-data, Copy each data directory before you change it.]
+        destructive: >-
           Check that each {term:member} has its original data directory, and that it is mounted (`findmnt`). If not, stop all of them and
           start them on the original directories, which needs no approval. Only if those are gone, restore a backup.
-      action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
-      then: {inspect: [disk, data], of: voters}
+        action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
+        then: [{inspect: [disk, data], of: voters}, {run: restore, of: voters, loses-writes: true}]
+      - step: Check that each {term:member} has its original data directory, and that it is mounted (`findmnt`).
+        action: {inspect: [disk, data], of: voters}
   voter-dropped:
     summary: The member list dropped a majority of its voters, which could elect a leader of their own on their old data.
     proof: Two consecutive member lists.
@@ -995,9 +997,9 @@ remedies:
     action: {inspect: log}
   client-check-failing:
     - if: [detail.check=gateway]
-      brief: Read the log of {member}, whose HTTP gateway fails with "{detail.error}". Clients such as Patroni need that gateway.
+      brief: Read the log of {member}, whose HTTP gateway fails with "{detail.error}". Some clients need that gateway.
       step: >-
-        The HTTP gateway of {member} fails with "{detail.error}". Clients that use it, such as Patroni, are affected, and gRPC clients need not
+        The HTTP gateway of {member} fails with "{detail.error}". Clients that use it are affected, and gRPC clients need not
         be. Read the log of {member}. After a TLS error, check that its server certificate also allows client authentication, because the
         gateway presents it to its own member.
       action: {inspect: [log, configuration]}

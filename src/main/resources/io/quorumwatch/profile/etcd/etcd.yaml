@@ -187,6 +187,8 @@ charts:
   database: {title: Database size, signal: database-bytes, unit: bytes}
 
 restart-advice:
+  full-database: >-
+    Defragment it offline (`etcdutl defrag --data-dir DATA_DIR`, etcdctl in 3.4), or raise its --quota-backend-bytes if it missed the compaction.
   loopback-address: >-
     Fix it with `etcdctl member update {id} --peer-urls=URL`, using a URL that its peers reach. If it does not listen there, correct its
     --listen-peer-urls and restart it.

@@ -401,6 +401,9 @@ remedies:
     step: &margin >-
       Run `patronictl list` to see which replicas are missing, not streaming or tagged nofailover, and make one available before any other work.
     action: [{inspect: status, of: voters}, {start: absent}]
+  wal-left-behind.first:
+    step: Copy the data directory of the former primary if it has not rejoined, because rejoining discards that WAL.
+    action: {run: backup}
   quorum-margin.first:
     step: *margin
     action: [{inspect: status, of: voters}, {start: absent}]
