@@ -28,7 +28,7 @@ class GenericPackagesTest {
 
     /** The profiles, their registry, the demo, which simulates one system, and the check for ZooKeeper's wire protocol with its registry. */
     private static final Pattern SPECIFIC = Pattern.compile("(profile/(" + SYSTEMS
-            + "|BuiltInProfiles|concern/)|simulate/|cli/Demo|source/check/(ZooKeeper|Protocol)).*");
+            + "|BuiltInProfiles|concern/)|cli/demo/|cli/Demo|source/check/(ZooKeeper|Protocol)).*");
 
     /** Role names that are also terms of the generic API. */
     private static final Set<String> GENERIC_ROLES = Set.of("member", "learner", "chain");

@@ -31,7 +31,7 @@ class LimitsPageTest {
             JSON response        | bytes | source.scrape.JsonRequest          | MAX_BODY_BYTES
             JSON response        | bytes | source.scrape.JsonRequest          | MAX_FILTERED_BYTES
             JSON response        | count | source.json.JsonLimits             | MAX_DEPTH
-            Response in a        | bytes | replay.Recorder                    | LARGEST_PAGE
+            Response in a        | bytes | cli.replay.Recorder                | LARGEST_PAGE
             Log push             | bytes | source.logs.PushBody               | MOST_BYTES
             Log push             | bytes | source.logs.PushBody               | MOST_UNPACKED_BYTES
             Log push             | bytes | source.logs.LineSplitter           | LONGEST_LINE

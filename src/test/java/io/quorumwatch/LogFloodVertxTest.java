@@ -70,20 +70,23 @@ class LogFloodVertxTest {
     }
 
     /** Sends the bodies one after the other, each again from its first line that was not taken. Returns how many were taken. */
-    private CompletableFuture<Long> push(Agent agent, List<String> lines, int bodiesLeft, long taken) {
+    private CompletableFuture<Long> push(Agent agent, List<String> lines, int from, int bodiesLeft, long taken) {
+        List<String> rest = lines.subList(from, lines.size());
         HttpRequest request = request(agent, "/api/v1/logs/acme/s1")
                 .header("Authorization", "Bearer s3cret")
-                .POST(HttpRequest.BodyPublishers.ofString(String.join("\n", lines)))
+                .POST(HttpRequest.BodyPublishers.ofString(String.join("\n", rest)))
                 .build();
         return client.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenCompose(answer -> {
             assertThat(answer.statusCode()).as(answer.body()).isIn(200, 429);
             int accepted = new JsonObject(answer.body()).getInteger("accepted");
             if (answer.statusCode() == 429) {
-                return push(agent, lines.subList(accepted, lines.size()), bodiesLeft, taken + accepted);
+                return push(agent, lines, from + accepted, bodiesLeft, taken + accepted);
             }
-            assertThat(accepted).isEqualTo(lines.size());
+            assertThat(accepted).isEqualTo(rest.size());
             long sum = taken + accepted;
-            return bodiesLeft == 1 ? CompletableFuture.completedFuture(sum) : push(agent, lines, bodiesLeft - 1, sum);
+            return bodiesLeft == 1
+                    ? CompletableFuture.completedFuture(sum)
+                    : push(agent, lines, 0, bodiesLeft - 1, sum);
         });
     }
 
@@ -109,7 +112,7 @@ class LogFloodVertxTest {
         lines.add("2026-04-18T21:33:01.123456Z  INFO zipnet_node: round finalized round=1 participants=2");
         List<CompletableFuture<Long>> senders = new ArrayList<>();
         for (int sender = 0; sender < SENDERS; sender++) {
-            senders.add(push(agent, lines, BODIES, 0));
+            senders.add(push(agent, lines, 0, BODIES, 0));
         }
         CompletableFuture<Void> all = CompletableFuture.allOf(senders.toArray(new CompletableFuture<?>[0]));
         int asked = 0;

@@ -25,7 +25,7 @@ class StatusReasonsTest {
 
     /** These classes have their reasons as literals, which are assigned to {@code reason} or follow the component's status. */
     @ParameterizedTest
-    @ValueSource(strings = {"wiring/SelfMonitor", "wiring/SelfReport", "fleet/FleetHealth"})
+    @ValueSource(strings = {"runtime/SelfMonitor", "runtime/SelfReport", "fleet/FleetHealth"})
     void describesEveryReasonOfTheAgent(String type) throws IOException {
         String source = Files.readString(Path.of("src/main/java/io/quorumwatch", type + ".java"));
         Pattern reason = Pattern.compile("(?:reason = |HealthStatus\\.AFFECTED[^\";]*)\"([a-z-]+)\"");

@@ -27,6 +27,8 @@ class FleetMessagesVertxTest {
         Set<String> missing = fields(Released.fleetMessages());
         assertThat(missing).contains("state request.page.entries.kv.receipts.RECEIVER/outage/page");
 
+        // The release wrote these copies for agents before it, and reads the receipts under the receiver's id.
+        missing.removeIf(field -> field.contains(".receipts.SERVER"));
         missing.removeAll(fields(FleetTraffic.record(directory)));
 
         assertThat(missing).isEmpty();

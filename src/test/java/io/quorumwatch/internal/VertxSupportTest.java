@@ -29,8 +29,8 @@ class VertxSupportTest {
     @Test
     void everyImportedInternalTypeIsChecked() throws IOException {
         Set<String> imported = new TreeSet<>();
-        try (Stream<Path> files = Files.list(Path.of("src/main/java/io/quorumwatch/internal"))) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/quorumwatch/internal"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
                 IMPORT.matcher(Files.readString(file)).results().forEach(match -> imported.add(match.group(1)));
             }
         }

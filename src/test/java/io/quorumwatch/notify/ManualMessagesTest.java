@@ -4,24 +4,35 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.cli.replay.Replayed;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.ManualBlocks;
+import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the manual's example messages equal to what a recorded outage of real etcd sends. UPDATE_DOCS=1 rewrites them. */
 class ManualMessagesTest {
 
     @Test
-    void theManualShowsWhatReceiversGet() throws IOException {
+    void theManualShowsWhatReceiversGet(@TempDir Path directory) throws IOException {
         Replayed replayed = Replayed.of("recordings/etcd/kill-majority");
         Simulation world = new Simulation(1, "kv");
+        String recorded =
+                Files.readString(Path.of("src/test/resources/recordings/etcd/kill-majority/quorumwatch.yaml"));
+        Path file = Files.writeString(directory.resolve("kv.yaml"), recorded.replace("022-kill-majority", "kv"));
+        ClusterConfig cluster = TestClusters.load(file).get(0);
+        world.watch(Profiles.load().profile(cluster).plan(cluster));
         world.time.moveWall(Duration.between(world.time.wall(), replayed.start()));
         for (Incident incident : replayed.incidents()) {
             world.time.advance(Duration.between(world.time.wall(), incident.at()));

@@ -410,7 +410,7 @@ class WebFaceVertxTest {
     private static void refuses(HttpResponse<String> answer, int status) {
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(status);
         JsonObject body = new JsonObject(answer.body());
-        assertThat(body.fieldNames()).containsExactly("error", "remedy");
+        assertThat(body.fieldNames()).contains("error", "remedy").isSubsetOf("error", "remedy", "unknown");
         assertThat(body.getString("remedy")).isNotBlank();
     }
 

@@ -36,7 +36,7 @@ class RoutingWarningsTest {
             {}                                                                      |
             {slack: URL}                                                            |
             {alertmanagers: URL, slack: {url: URL, match: {cluster: kv}}}           |
-            {slack: {url: URL, match: {clusters: [kv, lab]}}}                       |
+            {slack: {url: URL, match: {cluster: [kv, lab]}}}                        |
             {slack: {url: URL, match: {labels: {team: [storage, network]}}}}        | lab pages_reach_no_receiver
             {webhooks: {url: URL, match: {cluster: lab, audience: on-call}}}        | kv pages_reach_no_receiver
             {slack: {url: URL, match: {audience: security}}}                        | kv pages_reach_no_receiver, lab pages_reach_no_receiver
