@@ -88,8 +88,8 @@ final class MaintenanceCommand extends CommandGroup {
                 .map(window -> window.path("id").asText())
                 .toList();
         if (ids.isEmpty()) {
-            throw CommandFailure.failed("window not found: none has that ID, or was added for only that cluster"
-                    + " or member and is active; see: quorumwatch maintenance list");
+            throw CommandFailure.failed("window not found; to end one that is scheduled or covers more than you named,"
+                    + " take its ID from: quorumwatch maintenance list");
         }
         for (String id : ids) {
             printEnded(confirmed(agent, agent.write("DELETE", PATH + "/" + id, null, token.read())), format);
