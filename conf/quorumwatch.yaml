@@ -175,7 +175,7 @@ clusters:
     # Discover members from Prometheus file_sd files or DNS. A and AAAA records also need a port.
     # If discovery drops failed members, set parameters.committee-size so that the quorum size stays correct.
     # e.g. discover: {file-sd: [targets/*.json], dns: {name: _metrics._tcp.acme.internal, type: SRV}, ignore-role-label: false}
-    # For pods, see src/docs/recipes/kubernetes.md.
+    # For pods, see src/docs/guide/kubernetes.md.
 
   - name: kv
     profile: etcd

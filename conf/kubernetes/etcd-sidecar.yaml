@@ -52,7 +52,7 @@ spec:
   replicas: 3
   # The first member cannot become ready alone.
   podManagementPolicy: Parallel
-  # A rolling update ignores the disruption budget, and can delete the pod that the quorum depends on. See src/docs/recipes/kubernetes.md.
+  # A rolling update ignores the disruption budget, and can delete the pod that the quorum depends on. See src/docs/guide/kubernetes.md.
   updateStrategy: {type: OnDelete}
   selector: {matchLabels: {app: etcd}}
   template:

@@ -2,7 +2,7 @@
 # Patroni has no fixed member list, so a pod that is deleted and not replaced is no longer watched.
 
 config:
-  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/guide/alerts.md.
   notify:
     # One URL for each replica: POD.alertmanager-operated. kube-prometheus runs three, and its NetworkPolicy must admit the agent.
     alertmanagers:

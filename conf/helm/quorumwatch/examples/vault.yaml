@@ -5,7 +5,7 @@
 secrets: [vault-ca]
 
 config:
-  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/guide/alerts.md.
   notify:
     # One URL for each replica: POD.alertmanager-operated. kube-prometheus runs three, and its NetworkPolicy must admit the agent.
     alertmanagers:

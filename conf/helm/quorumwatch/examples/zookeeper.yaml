@@ -2,7 +2,7 @@
 # The AdminServer must be on, and that chart's NetworkPolicy must let the agent reach ports 8080 and 2181.
 
 config:
-  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/reference/alerting.md.
+  # The Prometheus Operator's Alertmanager in the agent's namespace. For other receivers, see src/docs/guide/alerts.md.
   notify:
     # One URL for each replica: POD.alertmanager-operated. kube-prometheus runs three, and its NetworkPolicy must admit the agent.
     alertmanagers:

@@ -26,6 +26,7 @@ class ManualTest {
     private static final Path README = Path.of("README.md");
     private static final Path MANUAL = Path.of("src/docs");
     private static final Path INDEX = MANUAL.resolve("README.md");
+    private static final int MAX_GUIDE_WORDS = 1_800;
     private static final String CODE_BLOCK = "(?ms)^```.*?^```$";
     private static final String CLUSTER =
             "clusters: [{name: kv, profile: etcd, members: [{metrics: 'http://127.0.0.1:1'}]}]\n";
@@ -83,15 +84,19 @@ class ManualTest {
     void theHelmRecipeShowsTheShippedValues() throws IOException {
         String example = Files.readString(Path.of("conf/helm/quorumwatch/examples/etcd-statefulset.yaml"));
         ManualBlocks.assertCurrentCode(
-                "recipes/kubernetes.md", "values", "yaml", example.substring(example.indexOf("\n\n") + 2));
+                "guide/kubernetes.md", "values", "yaml", example.substring(example.indexOf("\n\n") + 2));
     }
 
-    /** {@code ClusterFollowerIT} runs that class. */
+    /** A page that outgrows this has gathered exceptions, which belong in the reference. */
     @Test
-    void theReadmeShowsTheTestedSubscriber() throws IOException {
-        assertThat(Files.readString(Path.of("src/test/java/io/quorumwatch/example/ClusterFollower.java")))
-                .containsIgnoringWhitespaces(
-                        find("(?s)```java\n(.*?)```", Files.readString(README)).get(0));
+    void theGuideStaysShort() throws IOException {
+        assertThat(pages())
+                .filteredOn(page -> page.equals(README) || page.startsWith(MANUAL.resolve("guide")))
+                .hasSizeGreaterThan(1)
+                .allSatisfy(page -> assertThat(
+                                find("(\\S+)", Files.readString(page)).size())
+                        .as("words of %s", page)
+                        .isLessThanOrEqualTo(MAX_GUIDE_WORDS));
     }
 
     private static void assertResolves(String link) throws IOException {

@@ -21,9 +21,9 @@ class VersionTest {
                 "conf/helm/quorumwatch/Chart.yaml",
                 "conf/kubeadm/patches/etcd+json.yaml",
                 "conf/kubernetes/etcd-sidecar.yaml",
-                "src/docs/java/embedding.md",
-                "src/docs/start/installation.md",
-                "src/docs/recipes/kubernetes.md"
+                "src/docs/guide/java.md",
+                "src/docs/guide/install.md",
+                "src/docs/guide/kubernetes.md"
             })
     void hasTheVersionOfThePom(Path file) throws IOException {
         String version = Pattern.compile("<artifactId>quorumwatch</artifactId>\\s*<version>(.*?)<")

@@ -156,10 +156,11 @@ class EmbeddingExampleVertxTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "src/docs/java/embedding.md",
-                "src/docs/java/watchers.md",
-                "src/docs/java/event-bus.md",
-                "src/docs/java/raft.md",
+                "src/docs/guide/java.md",
+                "src/docs/reference/embedding.md",
+                "src/docs/guide/java-raft.md",
+                "src/docs/reference/event-bus.md",
+                "src/docs/reference/raft.md",
                 "src/test/resources/released/8400ddb1/java-examples.txt"
             })
     void everyJavaBlockOfThePageIsCompiled(Path page) throws IOException {

@@ -24,7 +24,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -46,35 +45,37 @@ class ReferenceTablesTest {
 
     private final Scope scope = Scope.builtIn();
 
-    /** One table covers all built-in profiles. A condition has a row for each set of defaults. */
+    /** Each system has its own table, because one condition can mean different things in two systems. */
     @Test
     void conditionsAndLimitsAreCurrent() throws IOException {
-        Map<String, Map<List<String>, List<RuleSet>>> conditions = new TreeMap<>();
-        for (RuleSet rules : profileRules()) {
-            for (String key : rules.conditions()) {
-                conditions
-                        .computeIfAbsent(key, unused -> new LinkedHashMap<>())
-                        .computeIfAbsent(defaults(rules, key), unused -> new ArrayList<>())
-                        .add(rules);
+        Map<String, RuleSet> systems = new TreeMap<>();
+        profileRules().forEach(rules -> rules.names().forEach(name -> systems.put(name, rules)));
+        StringBuilder tables = new StringBuilder(systems.keySet().stream()
+                .map(name -> "[" + name + "](#" + name + ")")
+                .collect(Collectors.joining(" · ", "", "\n")));
+        systems.forEach((name, rules) -> {
+            tables.append("\n## " + name + "\n\n")
+                    .append(table(
+                            "Condition",
+                            "Meaning",
+                            "Severity",
+                            "Causes 503",
+                            "Blocks restarts",
+                            "Limits",
+                            "Component"));
+            for (String key : new TreeSet<>(rules.conditions())) {
+                Stream<String> subject = Stream.of("`" + key + "`", meaning(rules, key));
+                tables.append(row(
+                        Stream.concat(subject, defaults(rules, key).stream()).toArray(String[]::new)));
             }
-        }
-        StringBuilder table = table(
-                "Condition", "Systems", "Meaning", "Severity", "Causes 503", "Blocks restarts", "Limits", "Component");
-        conditions.forEach((key, variants) -> variants.forEach((defaults, users) -> {
-            List<String> names =
-                    users.stream().flatMap(rules -> rules.names().stream()).toList();
-            boolean first = defaults.equals(variants.keySet().iterator().next());
-            Stream<String> subject =
-                    Stream.of("`" + key + "`", profiles(names), first ? meaning(plainest(users), key) : "");
-            table.append(row(Stream.concat(subject, defaults.stream()).toArray(String[]::new)));
-        }));
-        assertCurrent("reference/conditions.md", "conditions", table);
+        });
+        assertCurrent("reference/conditions.md", "conditions", tables);
     }
 
     private static List<String> defaults(RuleSet rules, String key) {
         return List.of(
                 key.equals("cluster-not-ready")
-                        ? "page; [the delay depends on the evidence](../start/concepts.md#when-a-person-is-notified)"
+                        ? "page; [the delay depends on the evidence](../guide/alerts.md#when-you-are-notified)"
                         : rules.severities(key).replace(" after ", ": ").replace(" immediately", ": 0s"),
                 rules.plan().availability(key) == Availability.AFFECTED ? "" : "yes",
                 switch (RestartPolicy.worsenedByRestart(rules.plan().catalogue(), key)) {

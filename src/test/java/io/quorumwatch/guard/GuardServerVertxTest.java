@@ -269,7 +269,7 @@ class GuardServerVertxTest {
         load("enforce");
 
         ManualBlocks.assertCurrentCode(
-                "recipes/kubernetes.md",
+                "guide/kubernetes.md",
                 "refusal",
                 "text",
                 "Error from server (TooManyRequests): admission webhook \"delete-0.guard.quorumwatch.io\" denied the request:\n"

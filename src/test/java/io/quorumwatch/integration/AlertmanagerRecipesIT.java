@@ -147,7 +147,7 @@ class AlertmanagerRecipesIT {
     }
 
     private static String manualRecipe(String receivers) throws IOException {
-        String manual = Files.readString(Path.of("src/docs/recipes/prometheus.md"));
+        String manual = Files.readString(Path.of("src/docs/guide/prometheus.md"));
         int start = manual.indexOf("templates: [");
         ObjectNode config = Pods.yaml(manual.substring(start, manual.indexOf("```", start)));
         config.putObject("global").put("pagerduty_url", receivers + "/pager");

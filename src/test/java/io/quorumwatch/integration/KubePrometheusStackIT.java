@@ -192,7 +192,7 @@ class KubePrometheusStackIT {
 
     private static ObjectNode manualBlock(String part) throws IOException {
         return Pattern.compile("(?s)```yaml\n(.*?)```")
-                .matcher(Files.readString(Path.of("src/docs/recipes/kube-prometheus-stack.md")))
+                .matcher(Files.readString(Path.of("src/docs/reference/kube-prometheus-stack.md")))
                 .results()
                 .map(block -> block.group(1))
                 .filter(block -> block.contains(part))

@@ -28,7 +28,7 @@ class ReadmeDemoIT {
     @Test
     void theDemoIsProbedBrokenScrapedFollowedAndRepaired() throws IOException {
         List<String> blocks = blocks(Path.of("README.md"), "## Try it on the demo");
-        List<String> watchers = blocks(Path.of("src/docs/start/watchers.md"), "## Try each one");
+        List<String> watchers = blocks(Path.of("src/docs/reference/watchers.md"), "## Try each one");
         assertThat(blocks).hasSize(6);
         Files.createSymbolicLink(clone.resolve("scripts"), Programs.scripts());
         Files.createSymbolicLink(clone.resolve("src"), Programs.scripts().resolveSibling("src"));

@@ -28,7 +28,7 @@ final class Tutorial implements AutoCloseable {
 
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
 
-    private final String page = Files.readString(Path.of("src/docs/start/tutorial.md"));
+    private final String page = Files.readString(Path.of("src/docs/guide/tutorial.md"));
     private final Path directory;
     private final Map<String, String> environment;
     private final Map<String, Integer> ports = new HashMap<>();

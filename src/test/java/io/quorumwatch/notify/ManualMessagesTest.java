@@ -42,7 +42,7 @@ class ManualMessagesTest {
         world.advance(5);
 
         ManualBlocks.assertCurrent("../../README.md", "slack-page", quote(page(world.slack)));
-        ManualBlocks.assertCurrent("recipes/email-chat.md", "slack-resolution", quote(world.slack.last()));
+        ManualBlocks.assertCurrent("guide/alerts.md", "slack-resolution", quote(world.slack.last()));
         ManualBlocks.assertCurrentCode(
                 "reference/webhooks.md",
                 "body",

@@ -8,17 +8,17 @@ import java.util.stream.Stream;
 
 /** The sets of receivers that the manual shows. */
 enum Recipe {
-    /** The first example of {@code alerting.md}. */
+    /** The receivers of {@code alerts.md} and {@code prometheus.md} together. */
     BOTH_PAGERS_AND_SLACK,
-    /** Its example of routing. */
+    /** The first example of {@code alerts.md}, and that of routing. */
     PAGERDUTY_AND_SLACK,
     /** {@code prometheus.md} and {@code kube-prometheus-stack.md}. */
     ALERTMANAGER,
-    /** {@code two-agents.md}. */
+    /** The two independent agents of {@code redundancy.md}. */
     ALERTMANAGER_REPLICAS,
-    /** {@code fleet.md}. */
+    /** The fleet of {@code redundancy.md}. */
     SLACK,
-    /** {@code email-chat.md}. */
+    /** Chat and mail, as in {@code alerts.md}. */
     SLACK_AND_MAIL,
     /** Its other chats. */
     TEAMS_AND_NTFY;

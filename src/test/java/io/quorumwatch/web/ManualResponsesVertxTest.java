@@ -55,7 +55,7 @@ class ManualResponsesVertxTest {
     void theLoadBalancerExampleIsTheShippedOne() throws IOException {
         String example = Files.readString(Path.of("conf/haproxy.cfg"));
         assertCurrentCode(
-                "recipes/load-balancer.md",
+                "guide/probes.md",
                 "haproxy",
                 "text",
                 example.substring(example.indexOf("\nbackend kv\n") + 1, example.indexOf("\nbackend kv-fallback")));

@@ -1,4 +1,4 @@
-# What "profile: raft" adds to raft.yaml: an application's own group, with the reply of src/docs/java/raft.md.
+# What "profile: raft" adds to raft.yaml: an application's own group, with the reply of src/docs/reference/raft.md.
 # A profile that extends raft does not inherit this file.
 
 service: {needs: majority}

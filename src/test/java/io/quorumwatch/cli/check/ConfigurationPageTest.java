@@ -18,13 +18,13 @@ class ConfigurationPageTest {
     void showsWhatCheckPrintsForTheFirstExample(String block, String extraLine, int exitCode, @TempDir Path directory)
             throws IOException {
         String example =
-                Files.readString(Path.of("src/docs/reference/configuration.md")).split("```(yaml\n)?", -1)[1];
+                Files.readString(Path.of("src/docs/guide/configure.md")).split("```(yaml\n)?", -1)[1];
         Path file = Files.writeString(directory.resolve("quorumwatch.yaml"), example + extraLine);
 
         CliHarness.Ended check = CliHarness.ofProgram().run("check", file.toString());
 
         assertThat(check.code()).isEqualTo(exitCode);
         ManualBlocks.assertCurrentCode(
-                "reference/configuration.md", block, "text", (check.out() + check.err()).replace(directory + "/", ""));
+                "guide/configure.md", block, "text", (check.out() + check.err()).replace(directory + "/", ""));
     }
 }

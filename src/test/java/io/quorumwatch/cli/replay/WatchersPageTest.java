@@ -21,7 +21,7 @@ class WatchersPageTest {
     @Test
     void eachFaultOfThePageFiresItsConditionInItsComponent() throws IOException {
         String conditions = Files.readString(Path.of("src/docs/reference/conditions.md"));
-        List<MatchResult> rows = ROW.matcher(Files.readString(Path.of("src/docs/start/watchers.md")))
+        List<MatchResult> rows = ROW.matcher(Files.readString(Path.of("src/docs/reference/watchers.md")))
                 .results()
                 .toList();
 

@@ -182,7 +182,7 @@ class EmailIT {
     }
 
     private String manualReceivers(MockReceiver hooks) throws IOException {
-        String manual = Files.readString(Path.of("src/docs/recipes/prometheus.md"));
+        String manual = Files.readString(Path.of("src/docs/guide/prometheus.md"));
         int start = manual.indexOf("templates: [");
         return "global: {smtp_require_tls: false, pagerduty_url: '" + hooks.url("/pager") + "'}\n"
                 + manual.substring(start, manual.indexOf("```", start))

@@ -44,7 +44,7 @@ class EtcdDistributionsIT {
     /** The rest of that recipe needs systemd. */
     @Test
     void theRecipeForARootOnlyKeyLoadsEveryFileOfItsConfiguration() throws IOException {
-        String manual = Files.readString(Path.of("src/docs/start/installation.md"));
+        String manual = Files.readString(Path.of("src/docs/reference/packages.md"));
         String recipe = manual.substring(manual.indexOf("pki=/etc/kubernetes/pki/etcd"));
         try (ControlPlane plane = ControlPlane.start(Layout.KUBEADM, 3)) {
             copyCertificates(plane, "ca.crt", "healthcheck-client");

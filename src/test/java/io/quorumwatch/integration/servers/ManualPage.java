@@ -7,15 +7,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 
-/** The examples on the manual page of a system or a recipe. */
+/** The examples on the manual page of a system or a task. */
 record ManualPage(String name, String text) {
 
     static ManualPage of(String system) throws IOException {
         return new ManualPage(system, Files.readString(Path.of("src/docs/systems", system + ".md")));
     }
 
-    static ManualPage recipe(String name) throws IOException {
-        return new ManualPage(name, Files.readString(Path.of("src/docs/recipes", name + ".md")));
+    static ManualPage guide(String name) throws IOException {
+        return new ManualPage(name, Files.readString(Path.of("src/docs/guide", name + ".md")));
     }
 
     /** The first code block that contains the text. */

@@ -36,7 +36,7 @@ class RecipesIT {
     /** Only the addresses and paths are changed, and TLS is off. */
     @Test
     void nginxNeedsTheLoginForEverythingAndTheTokenForWrites() throws IOException {
-        ManualPage page = ManualPage.recipe("nginx");
+        ManualPage page = ManualPage.guide("security");
         HttpProbe proxy = new HttpProbe(
                 URI.create("http://127.0.0.1:" + FreePorts.takeStable(1).get(0)));
         shell(page.block("openssl passwd")
@@ -83,7 +83,7 @@ class RecipesIT {
 
     @Test
     void prometheusAndAlertmanagerAcceptTheirFiles() throws IOException {
-        ManualPage page = ManualPage.recipe("prometheus");
+        ManualPage page = ManualPage.guide("prometheus");
         Files.writeString(directory.resolve("quorumwatch.yaml"), page.block("clusters:"));
         Files.writeString(directory.resolve("prometheus.yml"), page.block("rule_files:"));
         Files.writeString(directory.resolve("alertmanager.yml"), page.block("templates:"));

@@ -149,7 +149,7 @@ final class InstallScenarios {
 
     private static List<String> manualBlocks() {
         return Pattern.compile("(?s)```sh\n(.*?)```")
-                .matcher(output("cat src/docs/recipes/kubernetes.md"))
+                .matcher(output("cat src/docs/guide/kubernetes.md"))
                 .results()
                 .map(block -> block.group(1).replace("REGISTRY", "localhost"))
                 .toList();
