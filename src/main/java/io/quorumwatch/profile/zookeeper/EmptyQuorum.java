@@ -100,6 +100,11 @@ final class EmptyQuorum {
         return servers.values().stream().anyMatch(each -> each.hasTheData && each.state == State.RUNS);
     }
 
+    /** Whether a server with the data does not respond, and would lose that data if it joined. */
+    boolean excludesAbsentServer() {
+        return servers.values().stream().anyMatch(each -> each.hasTheData && each.state == State.ABSENT);
+    }
+
     /** Continues with what an earlier agent has found, because a server that does not serve reports no zxid. */
     void resume(List<Verdict> active) {
         List<String> empty = active.stream()

@@ -58,6 +58,7 @@ public final class ZooKeeperDeriver implements Deriver {
             emptyQuorum.doesNotServe(name, true);
         }
         signals.set("lacks-data", leads && emptyQuorum.lacksData() ? 1 : 0);
+        signals.set("endangers-data", leads && emptyQuorum.excludesAbsentServer() ? 1 : 0);
         // Its followers have the same data, and must stay stopped too.
         signals.set("excludes-data", serves && emptyQuorum.excludesRunningServer() ? 1 : 0);
         return new Derivation(Scope.ALL, signals.build(), null, null);

@@ -63,6 +63,7 @@ signals:
   # It leads without data that another server had.
   lacks-data: [{metrics: [last_processed_zxid], how: derived}]
   # It leads or follows without that data, and the other server runs.
+  endangers-data: [{metrics: [last_processed_zxid], how: derived}]
   excludes-data: [{metrics: [last_processed_zxid], how: derived}]
   # Not the whole zxid: a new leader reports its own epoch at once, but its followers do so only after the first write.
   commit-index: [{request: state, field: /zab_counter}, {metrics: [last_processed_zxid], how: derived}]
@@ -104,6 +105,13 @@ restart-advice:
   settings: {followers: synced_followers in /commands/monitor}
   # A follower that loses packets resynchronizes and serves between its dropouts. If the quorum needs it, each dropout stops writes.
   dropout-wait: 2m
+  refuse:
+    - signal: endangers-data
+      of: any
+      protects-data: true
+      message: >-
+        {member} leads without data that a stopped server has, and overwrites a server that joins. Copy the data of every server first. If you
+        restored on purpose, go on without approval. Otherwise stop the servers that lack the data, which needs no approval either.
   warn:
     - unless-known: vote-groups
       message: The agent could not read the voting weights, and counts all votes equally. If zoo.cfg has weight or group lines, check yourself that a quorum remains.
