@@ -27,8 +27,8 @@ record LastingOutage(ClusterState state, RestartConditions conditions, Instant n
      */
     boolean outlasts(Reason reason, List<String> blocking, String target) {
         Service service = state.service(now);
-        Instant since = service.since();
-        if (!service.fails() || since == null || now.isBefore(since.plus(DURATION))) {
+        Instant since = service.fails() ? service.since() : conditions.putsServiceInDoubtSince(target);
+        if (since == null || now.isBefore(since.plus(DURATION))) {
             return false;
         }
         return switch (reason) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
@@ -99,6 +100,17 @@ final class RestartConditions {
                 .filter(verdict -> Condition.ROUND_STALL.isOf(verdict) && verdict.firing() && !verdict.recovering())
                 .map(Verdict::since)
                 .findFirst();
+    }
+
+    /** Since when a condition of this member has made it unknown whether the cluster serves, or null. */
+    @Nullable
+    Instant putsServiceInDoubtSince(String member) {
+        return verdicts.stream()
+                .filter(verdict -> member.equals(verdict.subject()) && verdict.firing() && !verdict.recovering())
+                .filter(verdict -> plan.availability(verdict.condition()) == Availability.UNKNOWN)
+                .map(Verdict::since)
+                .findFirst()
+                .orElse(null);
     }
 
     boolean isDataAtRisk(Verdict verdict) {
