@@ -1,6 +1,5 @@
 package io.quorumwatch.restart;
 
-import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Figures;
@@ -8,6 +7,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.Timing;

@@ -158,7 +158,8 @@ final class RestartRoute {
                     "use ?member=" + String.join("|", cluster.members().keySet())));
         }
         if (!cluster.members().containsKey(members.get(0))) {
-            return Future.succeededFuture(Answer.unknown("member",
+            return Future.succeededFuture(Answer.unknown(
+                    "member",
                     "the cluster's members are: "
                             + String.join(", ", cluster.members().keySet())));
         }

@@ -15,7 +15,9 @@ class LastingDoubtTest {
 
         assertThat(run.adviceAt(45, "m1").message()).contains("This ends when");
         assertThat(run.adviceAt(90, "m1").safe()).isFalse();
-        assertThat(run.adviceAt(90, "m1").message()).contains("without approval").doesNotContain("This ends when");
+        assertThat(run.adviceAt(90, "m1").message())
+                .contains("without approval")
+                .doesNotContain("This ends when");
         assertThat(run.adviceAt(90, "m2").message()).doesNotContain("without approval");
     }
 }

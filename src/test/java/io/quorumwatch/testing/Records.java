@@ -13,7 +13,6 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.CatalogueEntry;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.WorsenedByRestart;

@@ -45,7 +45,8 @@ class IncidentActivityTest {
     void heldAndFailedMessagesDisplaceNoOtherEvent() {
         for (int i = 0; i < 200; i++) {
             String kind = i % 2 == 0 ? IncidentEvent.HELD : IncidentEvent.FAILED;
-            activity.add(new IncidentEvent("kv-1", START.plusSeconds(i), kind, "chat" + i, "Firing (page): x", "page", null));
+            activity.add(new IncidentEvent(
+                    "kv-1", START.plusSeconds(i), kind, "chat" + i, "Firing (page): x", "page", null));
         }
         for (int i = 200; i < 400; i++) {
             activity.add(new IncidentEvent("kv-1", START.plusSeconds(i), IncidentEvent.NOTIFIED, "pager" + i, ""));
@@ -60,7 +61,8 @@ class IncidentActivityTest {
 
     @Test
     void aCopyWithoutItsReasonIsTheSameEventInEitherOrder() throws IOException {
-        IncidentEvent whole = new IncidentEvent("kv-1", START, IncidentEvent.NOTIFIED, "chat", "Resolved", "resolved", null);
+        IncidentEvent whole =
+                new IncidentEvent("kv-1", START, IncidentEvent.NOTIFIED, "chat", "Resolved", "resolved", null);
         IncidentEvent relayed = new IncidentEvent("kv-1", START, IncidentEvent.NOTIFIED, "chat", "Resolved");
         activity.add(relayed);
         ActivitySnapshot older = ActivitySnapshot.decode(activity.snapshot().encode(), directory);
