@@ -112,6 +112,8 @@ final class PagingWorld {
         person = new OnCallPerson(simulation);
         int released = layout.releasedPeer() ? random.nextInt(layout.agents()) : -1;
         String release = "0.13.0";
+        // Without this draw, the seeds that PagingWorldTest lists as regressions would get other worlds.
+        var unused = random.nextBoolean();
         agents = IntStream.range(0, layout.agents())
                 .mapToObj(i -> newAgent(simulation.agents.get(i), i == released ? release : "0.14.0"))
                 .toList();
