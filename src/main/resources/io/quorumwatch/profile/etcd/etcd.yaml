@@ -252,7 +252,8 @@ rules:
     concern: bond
     value: peers-unheard
     above: 0
-    for: {warning: 15s}
+    # The count already covers a window of 10 s.
+    for: {warning: 15s, clear-after: 5s}
     # Restart advice counts the links that may be affected.
     worsened-by-restart: none
     blind-spot: none
