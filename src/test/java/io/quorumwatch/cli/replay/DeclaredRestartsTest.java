@@ -94,8 +94,10 @@ class DeclaredRestartsTest {
         // no
         // longer a member.
         // The side of a split brain that must stop is fenced too, and so are voters that the member list has dropped.
+        // A restart onto the original data needs no approval.
         assertThat(exempt)
-                .filteredOn(key -> !key.matches(".* (split-brain|shared-id|voter-dropped)(\\.stopped)?"))
+                .filteredOn(key -> !key.matches(
+                        ".* (split-brain|shared-id|voter-dropped|history-lost)(\\.(stopped|undecided|rebuilt))?"))
                 .containsExactly(
                         "etcd crash-loop.failed-starts",
                         "etcd database-fragmented",

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 class ObservedEvidenceTest {
 
     @Test
-    void anEmptyLeaderPagesAndTheRestoreThatFollowsOnlyWarns() {
+    void anEmptyLeaderPagesAndSoDoesTheRestoreThatFollows() {
         Replayed replayed = Replayed.of("recordings/etcd/empty-leader");
 
         Incident empty = replayed.incidentAt(30);
@@ -24,7 +24,8 @@ class ObservedEvidenceTest {
                 .startsWith("Stop etcd-1")
                 .contains("if you restored it on purpose");
         assertThat(replayed.healthAt(80).healthy()).isTrue();
-        assertThat(replayed.incidentAt(90).severity().pages()).isFalse();
+        assertThat(replayed.incidentAt(90).severity().pages()).isTrue();
+        assertThat(leading(replayed.incidentAt(90)).firstStep().text()).startsWith("Unless you restored it on purpose");
     }
 
     @Test
@@ -33,7 +34,7 @@ class ObservedEvidenceTest {
 
         assertThat(replayed.incidents().stream()
                         .map(each -> leading(each).firstStep().text()))
-                .anyMatch(step -> step.contains("start none"));
+                .anyMatch(step -> step.contains("Start none"));
         assertThat(replayed.healthBetween(45, 65)).containsOnly(HealthStatus.NOT_READY);
         assertThat(replayed.incidentAt(45).severity().pages()).isTrue();
         assertThat(leading(replayed.incidentAt(60)).firstStep().text()).startsWith("Stop zookeeper-1");

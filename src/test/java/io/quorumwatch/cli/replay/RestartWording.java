@@ -12,7 +12,7 @@ public final class RestartWording {
 
     /** Prohibitions, nouns, a log message, and things that are stopped without stopping a member. */
     private static final Pattern HARMLESS = Pattern.compile(
-            "(?i)\\b((do not|before you|refuses to|a|no|its|the|scheduled) (restart|stop)|stop (no node|no other|at any|if the|the clients)|limit or stop)\\b");
+            "(?i)\\b((do not|before you|refuses to|a|no|its|the|scheduled) (restart|stop)|stop (no node|no other|at any|if the|the clients)|restart no node|limit or stop)\\b");
 
     private RestartWording() {}
 
