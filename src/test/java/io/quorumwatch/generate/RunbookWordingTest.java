@@ -26,7 +26,7 @@ class RunbookWordingTest {
     private static final Set<String> ACRONYMS = Set.of(
             "API", "CORRUPT", "CPU", "DHT", "DNS", "GET", "HTTP", "IP", "JSON", "LAN", "MB", "MR_TD", "NOSPACE", "NTP",
             "RPC", "DCS", "HTTPS", "REST", "SIGTERM", "SIGKILL", "TLS", "URL", "WAL", "ACL", "SIGHUP", "TCP", "UDP",
-            "MTU");
+            "MTU", "CA");
 
     @TempDir
     private Path directory;

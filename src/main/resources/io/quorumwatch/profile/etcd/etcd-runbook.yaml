@@ -466,9 +466,9 @@ remedies:
       brief: >-
         Defragment {member} offline, or raise its quota if it missed the compaction, and then start it. Its full database would block all writes.
       step: >-
-        The database of {member} was at its quota, so its start can raise NOSPACE and block all writes. Defragment it offline
-        (`etcdutl defrag --data-dir DATA_DIR`, etcdctl in 3.4), or raise its --quota-backend-bytes if it missed the compaction. Then start it
-        without approval.
+        The database of {member} was at its quota, so its start can raise NOSPACE and block all writes. Check that its disk has room for a second
+        copy (`df -h DATA_DIR`). Defragment it offline (`etcdutl defrag --data-dir DATA_DIR`, etcdctl in 3.4), or raise its
+        --quota-backend-bytes if it missed the compaction. Then start it without approval.
       action: {inspect: data}
       then: {start: member}
     - if: [detail.maybe_removed=true]

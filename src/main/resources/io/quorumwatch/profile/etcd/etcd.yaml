@@ -188,7 +188,8 @@ charts:
 
 restart-advice:
   full-database: >-
-    Defragment it offline (`etcdutl defrag --data-dir DATA_DIR`, etcdctl in 3.4), or raise its --quota-backend-bytes if it missed the compaction.
+    Check that its disk has room for a second copy (`df -h DATA_DIR`). Defragment it offline (`etcdutl defrag --data-dir DATA_DIR`,
+    etcdctl in 3.4), or raise its --quota-backend-bytes if it missed the compaction.
   loopback-address: >-
     Fix it with `etcdctl member update {id} --peer-urls=URL`, using a URL that its peers reach. If it does not listen there, correct its
     --listen-peer-urls and restart it.
