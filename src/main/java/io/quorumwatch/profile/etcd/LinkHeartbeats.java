@@ -184,9 +184,7 @@ final class LinkHeartbeats {
     private static Result result(
             MemberReading reading, Map<String, Boolean> links, UnheardPeers unheard, boolean lasting, boolean proven) {
         Signals.Builder signals = reading.signals().toBuilder();
-        if (reading.signals().has(Signal.BONDS)) {
-            signals.set(UNHEARD, lasting ? unheard.unassigned() : 0);
-        }
+        signals.set(UNHEARD, lasting ? unheard.unassigned() : 0);
         signals.set(UNPROVEN, reading.signals().isTrue(Signal.LEADS) && !proven ? 1 : 0);
         if (links.equals(reading.links())) {
             return new Result(reading.with(signals.build()), unheard);

@@ -250,7 +250,8 @@ rules:
     summary: "{member} leads a new cluster without the data"
     description: It is the only voter of its cluster and accepts writes, while another running member last reported over twice its revision.
   link-heartbeats-missing:
-    concern: bond
+    # Not bond: without the counter it stays ok, which says nothing about the links.
+    concern: member
     value: peers-unheard
     above: 0
     # The count already covers a window of 10 s.
