@@ -2,6 +2,7 @@ package io.quorumwatch.history;
 
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.health.Aggregate;
+import io.quorumwatch.internal.time.ClockSteps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -19,22 +20,16 @@ public final class RecordSampler {
     /** An older report, or a longer pause between samples, counts as unobserved. */
     private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
-    /** Less than the step at which a cluster's timeline starts again, so that no observation gets periods of two clocks. */
-    private static final long MIN_STEP_MS = 1000;
-
     private static final Duration PRUNE_INTERVAL = Duration.ofMinutes(10);
-
-    /** A wrong clock is usually corrected soon after a start. */
-    private static final Duration CLOCK_TRUSTED_AFTER = Duration.ofHours(1);
 
     private final ClusterRecords records;
     private final Map<String, ObservationBuilder> observations = new HashMap<>();
     private final Map<String, ObservedStatus> statuses = new HashMap<>();
+    private final ClockSteps steps = new ClockSteps();
     private @Nullable HealthReport lastReport;
     private boolean started;
     private Instant sampledAt = Instant.EPOCH;
     private long sampledNanos;
-    private long steadySinceNanos;
     private long prunedNanos;
     private long lastStepMs;
     private long notBefore;
@@ -53,16 +48,14 @@ public final class RecordSampler {
             started = true;
             sampledAt = now;
             sampledNanos = nanos;
-            steadySinceNanos = nanos;
             prunedNanos = nanos - PRUNE_INTERVAL.toNanos();
         }
         Duration elapsed = Duration.ofNanos(nanos - sampledNanos);
-        long stepMs = Duration.between(sampledAt, now).minus(elapsed).toMillis();
-        if (Math.abs(stepMs) >= MIN_STEP_MS) {
+        long stepMs = steps.observe(now, nanos).toMillis();
+        if (stepMs != 0) {
             clockStepped(stepMs);
             sampledAt = now.minus(elapsed);
             notBefore = sampledAt.toEpochMilli();
-            steadySinceNanos = nanos;
         }
         Instant since = elapsed.compareTo(MAX_AGE) > 0 ? now : sampledAt;
         boolean fresh = !report.generatedAt().isBefore(now.minus(MAX_AGE));
@@ -74,7 +67,7 @@ public final class RecordSampler {
         sampledNanos = nanos;
         if (nanos - prunedNanos >= PRUNE_INTERVAL.toNanos()) {
             prunedNanos = nanos;
-            records.prune(now, nanos - steadySinceNanos >= CLOCK_TRUSTED_AFTER.toNanos());
+            records.prune(now, steps.isTrusted());
         }
     }
 

@@ -9,6 +9,7 @@ import io.quorumwatch.config.Urls;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.ClockSteps;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
@@ -21,6 +22,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -53,6 +55,7 @@ public final class MaintenanceManager extends VerticleBase {
             Map<String, Set<String>> members,
             @Nullable Path tokenFile) {}
 
+    private final ClockSteps steps = new ClockSteps();
     private final WindowStore store;
     private final Reservations reservations;
     private final @Nullable FleetTransport transport;
@@ -79,8 +82,8 @@ public final class MaintenanceManager extends VerticleBase {
             Function<String, @Nullable ClusterState> states,
             Function<MaintenanceSchedule, Future<Void>> listener,
             AgentClock clock) {
-        store = new WindowStore(directory, NAME);
-        reservations = new Reservations(directory, transport, states, this::update, clock);
+        store = new WindowStore(directory, NAME, steps);
+        reservations = new Reservations(directory, transport, states, this::update, clock, steps);
         this.transport = transport;
         this.listener = listener;
         this.clock = clock;
@@ -88,11 +91,11 @@ public final class MaintenanceManager extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return update(() -> store.merge(WindowSet.EMPTY, clock.wall()))
+        return update(() -> store.merge(WindowSet.EMPTY, now()))
                 .compose(loaded -> reservations.start(context))
                 .onSuccess(loaded -> {
                     if (transport != null) {
-                        replicator = new WindowReplicator(vertx, transport, NAME, store::set);
+                        replicator = new WindowReplicator(vertx, transport, NAME, store::set, clock);
                         replicator.start(this::receive);
                     }
                     sync = new PollLoop(
@@ -169,9 +172,9 @@ public final class MaintenanceManager extends VerticleBase {
     /** Validates, persists, applies and replicates a window. Fails with a {@link MaintenanceException}. */
     public Future<Added> add(JsonObject request) {
         return OnContext.run(context, () -> {
-            Window window = new WindowRequest(request).toWindow(settings.members(), clock.wall());
+            Window window = new WindowRequest(request).toWindow(settings.members(), now());
             return change(() -> {
-                        store.add(window, clock.wall());
+                        store.add(window, now());
                         logger.atInfo()
                                 .addKeyValue("window", PrivateJson.encode(window.toJson()))
                                 .log("maintenance_added");
@@ -195,7 +198,7 @@ public final class MaintenanceManager extends VerticleBase {
         return OnContext.run(
                 context,
                 () -> change(() -> {
-                    store.end(id, clock.wall());
+                    store.end(id, now());
                     logger.atInfo().addKeyValue("id", id).log("maintenance_ended");
                 }));
     }
@@ -206,18 +209,19 @@ public final class MaintenanceManager extends VerticleBase {
     }
 
     private Future<Buffer> receive(Buffer encoded) {
-        return update(() -> store.merge(WindowCodec.decode(encoded).set(), clock.wall()))
+        return update(() -> store.merge(WindowCodec.decode(encoded).set(), now()))
                 .expecting(persisted -> persisted)
                 .map(Buffer.buffer());
     }
 
     /** Drops expired entries and retries failed writes. */
     private Future<?> sync() {
+        var unused = now();
         if (replicator != null) {
             replicator.announce();
         }
         boolean idle = store.set().size() == 0 && store.problems().isEmpty();
-        return idle ? Future.succeededFuture() : update(() -> store.merge(WindowSet.EMPTY, clock.wall()));
+        return idle ? Future.succeededFuture() : update(() -> store.merge(WindowSet.EMPTY, now()));
     }
 
     /** Runs store operations in order on a worker. A failed one may have changed the windows too. */
@@ -233,6 +237,10 @@ public final class MaintenanceManager extends VerticleBase {
         });
     }
 
+    private Instant now() {
+        return steps.observe(clock);
+    }
+
     private Future<Void> apply() {
         List<String> problems = Stream.concat(store.problems().stream(), reservations.problems().stream())
                 .toList();
@@ -242,7 +250,9 @@ public final class MaintenanceManager extends VerticleBase {
         }
         List<Window> windows = Stream.concat(
                         settings.windows().stream(),
-                        Stream.concat(store.set().windows().values().stream(), reservations.silences().stream())
+                        Stream.concat(
+                                        store.set().prune(now()).windows().values().stream(),
+                                        reservations.silences().stream())
                                 .sorted(Comparator.comparing(
                                         window -> window.scope().until())))
                 .toList();

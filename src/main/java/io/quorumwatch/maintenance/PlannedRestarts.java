@@ -34,11 +34,15 @@ final class PlannedRestarts {
             WindowSet set, Function<Window, Reservation> read, Predicate<Reservation> fulfilled, Instant now) {
         held.stream().filter(each -> set.tombstones().containsKey(each.id())).forEach(each -> endedAt.put(each, now));
         held = set.windows().values().stream()
-                .filter(each -> each.scope().restart() && replacements.isAsPlanned(read.apply(each), now))
+                .filter(each -> each.scope().restart()
+                        && !WindowSet.isOld(read.apply(each).until(), now)
+                        && replacements.isAsPlanned(read.apply(each), now))
                 .toList();
         List<Window> windows = new ArrayList<>();
-        held.forEach(
-                each -> windows.add(window(each, read.apply(each), each.scope().until(), "planned restart")));
+        for (Window each : held) {
+            Reservation reservation = read.apply(each);
+            windows.add(window(each, reservation, reservation.until(), "planned restart"));
+        }
         Map.copyOf(endedAt).forEach((each, at) -> {
             Reservation ended = read.apply(each);
             Instant until = at.plus(fulfilled.test(ended) ? SETTLING : LAG);

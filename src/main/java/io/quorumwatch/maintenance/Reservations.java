@@ -5,6 +5,7 @@ import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.ClockSteps;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.quorumwatch.restart.Reservation;
@@ -14,6 +15,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +44,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 public final class Reservations {
 
     private static final String NAME = "reservations";
-    private static final int MAX_ENTRIES = 10_000;
     private static final int MAX_ADDRESSES = 8;
     private static final Logger logger = LoggerFactory.getLogger(Reservations.class);
 
@@ -54,10 +56,12 @@ public final class Reservations {
     }
 
     private final WindowStore store;
+    private final ReservationTimes times;
     private final @Nullable FleetTransport transport;
     private final Function<String, @Nullable ClusterState> states;
     private final Updates updates;
     private final AgentClock clock;
+    private final ClockSteps steps;
     private final PodReplacements replacements;
     private final PlannedRestarts planned;
     private final AtomicInteger largestFleet = new AtomicInteger();
@@ -71,21 +75,24 @@ public final class Reservations {
             @Nullable FleetTransport transport,
             Function<String, @Nullable ClusterState> states,
             Updates updates,
-            AgentClock clock) {
-        store = new WindowStore(directory, NAME);
+            AgentClock clock,
+            ClockSteps steps) {
+        store = new WindowStore(directory, NAME, steps);
+        times = new ReservationTimes(clock, steps);
         this.transport = transport;
         this.states = states;
         this.updates = updates;
         this.clock = clock;
+        this.steps = steps;
         replacements = new PodReplacements(states);
         planned = new PlannedRestarts(replacements);
     }
 
     Future<?> start(Context owner) {
         context = owner;
-        return updates.run(() -> store.merge(WindowSet.EMPTY, clock.wall())).onSuccess(loaded -> {
+        return updates.run(() -> merge(WindowSet.EMPTY)).onSuccess(loaded -> {
             if (transport != null) {
-                replicator = new WindowReplicator(owner.owner(), transport, NAME, store::set);
+                replicator = new WindowReplicator(owner.owner(), transport, NAME, store::set, clock);
                 replicator.start(this::receive);
                 transport.onMembership(this::countAgents);
                 countAgents(transport.membership());
@@ -107,15 +114,12 @@ public final class Reservations {
     /** The windows of the restarts that are silenced. Call it on the manager's context after every update. */
     List<Window> silences() {
         Instant now = clock.wall();
-        return planned.update(
-                store.set(), window -> window.toReservation(addresses), each -> isFulfilled(each, now), now);
+        return planned.update(store.set(), this::read, each -> isFulfilled(each, now), now);
     }
 
     /** The reservations that have not been ended, as the rules see them. A pod's removal counts only once it has begun. */
     List<Approval> approvals() {
-        return store.set().windows().values().stream()
-                .map(window -> window.toReservation(addresses))
-                .filter(each -> !replacements.isUnused(each))
+        return recent().filter(each -> !replacements.isUnused(each))
                 .map(each -> new Approval(each.cluster(), each.member(), each.from(), each.until()))
                 .toList();
     }
@@ -168,9 +172,7 @@ public final class Reservations {
 
     /** The cluster's reservations that are held, or that expired within the last hour. May be called from any thread. */
     public List<Reservation> recent(String cluster) {
-        return store.set().windows().values().stream()
-                .map(window -> window.toReservation(addresses))
-                .filter(each -> each.cluster().equals(cluster))
+        return recent().filter(each -> each.cluster().equals(cluster))
                 .distinct()
                 .toList();
     }
@@ -180,12 +182,12 @@ public final class Reservations {
         Callable<Boolean> shorten = () -> {
             WindowSet change = WindowSet.EMPTY;
             for (Window window : store.set().windows().values()) {
-                if (window.toReservation(addresses).equals(unused)) {
-                    change = change.end(window).add(window.expiredAt(at));
+                if (read(window).equals(unused)) {
+                    change = change.end(window).add(window.expiredAfter(Duration.between(unused.from(), at)));
                 }
             }
             log(unused).addKeyValue("reason", "unused").log("restart_reservation_ended");
-            return store.merge(change, clock.wall());
+            return merge(change);
         };
         return OnContext.run(
                 Objects.requireNonNull(context), () -> updates.run(shorten).compose(stored -> push()));
@@ -217,10 +219,11 @@ public final class Reservations {
                     Kind.CONFLICT, "the agent cannot persist reservations", "set agent.journal-directory");
         }
         requireMajority();
-        if (store.set().size() >= MAX_ENTRIES) {
+        if (store.set().size() >= WindowStore.MAX_ENTRIES) {
             throw notReserved("there are too many recent reservations", "retry later");
         }
-        if (!store.merge(WindowSet.EMPTY.add(window), clock.wall())) {
+        times.claim(window);
+        if (!merge(WindowSet.EMPTY.add(window))) {
             throw notReserved(String.join("; ", store.problems()), "check agent.journal-directory and retry");
         }
         return Optional.empty();
@@ -257,8 +260,7 @@ public final class Reservations {
                 .send()
                 .compose(sent -> updates.run(() -> {
                     for (Buffer response : sent.responses()) {
-                        boolean unused =
-                                store.merge(WindowCodec.decode(response).set(), clock.wall());
+                        boolean unused = merge(WindowCodec.decode(response).set());
                     }
                     Optional<Reservation> rival = longest(clock.wall(), claim::excludes);
                     if (rival.isEmpty()
@@ -284,7 +286,7 @@ public final class Reservations {
         if (!store.set().windows().containsKey(window.id())) {
             return Future.succeededFuture();
         }
-        return updates.run(() -> store.merge(WindowSet.EMPTY.end(window), clock.wall()))
+        return updates.run(() -> merge(WindowSet.EMPTY.end(window)))
                 .onSuccess(withdrawn -> push().onComplete(sent -> {}))
                 .otherwiseEmpty();
     }
@@ -294,14 +296,13 @@ public final class Reservations {
         return updates.run(() -> {
             WindowSet ended = WindowSet.EMPTY;
             for (Window window : store.set().windows().values()) {
-                if (!window.scope().isOver(clock.wall()) && filter.test(window.toReservation(addresses))) {
+                Reservation reservation = read(window);
+                if (clock.wall().isBefore(reservation.until()) && filter.test(reservation)) {
                     ended = ended.end(window);
-                    log(window.toReservation(addresses))
-                            .addKeyValue("reason", reason)
-                            .log("restart_reservation_ended");
+                    log(reservation).addKeyValue("reason", reason).log("restart_reservation_ended");
                 }
             }
-            boolean unused = store.merge(ended, clock.wall());
+            boolean unused = merge(ended);
             return ended.size() > 0;
         });
     }
@@ -312,17 +313,44 @@ public final class Reservations {
 
     private Future<Buffer> receive(Buffer encoded) {
         return updates.run(() -> {
-            if (!store.merge(WindowCodec.decode(encoded).set(), clock.wall())) {
+            if (!merge(WindowCodec.decode(encoded).set())) {
                 throw new IOException(String.join("; ", store.problems()));
             }
             return WindowCodec.encode(store.set());
         });
     }
 
-    private Optional<Reservation> longest(Instant now, Predicate<Reservation> filter) {
+    /** Also ends the reservations that have run out behind a clock that was set back, so that a restart does not revive them. */
+    private boolean merge(WindowSet other) {
+        WindowSet change = other;
+        Duration ahead = Duration.ZERO;
+        for (Window window : store.set().windows().values()) {
+            Duration shift = times.shift(window);
+            if (times.hasEndedEarly(window)) {
+                change = change.end(window);
+            } else if (shift.compareTo(ahead) > 0
+                    && !WindowSet.isOld(read(window).until(), clock.wall())) {
+                ahead = shift;
+            }
+        }
+        // The store deletes by the stored times.
+        boolean stored = store.merge(change, steps.observe(clock).minus(ahead));
+        times.keepOnly(store.set().windows().values());
+        return stored;
+    }
+
+    private Reservation read(Window window) {
+        return window.toReservation(addresses, times.shift(window));
+    }
+
+    private Stream<Reservation> recent() {
         return store.set().windows().values().stream()
-                .filter(window -> !window.scope().isOver(now))
-                .map(window -> window.toReservation(addresses))
+                .map(this::read)
+                .filter(each -> !WindowSet.isOld(each.until(), clock.wall()));
+    }
+
+    private Optional<Reservation> longest(Instant now, Predicate<Reservation> filter) {
+        return recent().filter(reservation -> now.isBefore(reservation.until()))
                 .filter(reservation -> filter.test(reservation) && !isFulfilled(reservation, now))
                 .max(Comparator.comparing(Reservation::until));
     }

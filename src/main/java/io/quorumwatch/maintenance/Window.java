@@ -4,6 +4,7 @@ import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.restart.Reservation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -54,14 +55,15 @@ public record Window(
                 randomId(), scope, reservation.holder(), reservation.processStart(), addresses, reservation.approval());
     }
 
-    /** A record that this reservation ended unused at that time. Every agent derives the same one. */
-    Window expiredAt(Instant end) {
+    /** A record that this reservation ended unused after that long. Every agent derives the same one. */
+    Window expiredAfter(Duration length) {
+        Instant end = Objects.requireNonNullElse(scope.from(), Instant.MIN).plus(length);
         Maintenance shorter = new Maintenance(scope.clusters(), scope.members(), scope.from(), end, false, null);
         return new Window(id + "-unused", shorter, author, processStart, addresses, approval);
     }
 
     /** The inverse of {@link #of}, under the name that its cluster has among these, which are given with their addresses. */
-    Reservation toReservation(Map<String, Set<String>> clusters) {
+    Reservation toReservation(Map<String, Set<String>> clusters, Duration shift) {
         String stored = String.join(",", scope.clusters());
         Predicate<String> same = name -> !Collections.disjoint(addresses, clusters.getOrDefault(name, Set.of()));
         return new Reservation(
@@ -74,8 +76,8 @@ public record Window(
                                 .orElse(stored),
                 String.join(",", scope.members()),
                 String.valueOf(author),
-                Objects.requireNonNullElse(scope.from(), Instant.MIN),
-                scope.until(),
+                scope.from() == null ? Instant.MIN : scope.from().plus(shift),
+                scope.until().plus(shift),
                 processStart,
                 approval);
     }

@@ -5,8 +5,8 @@ import io.quorumwatch.internal.disk.StateFile;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /** Stores windows in the journal directory. It never overwrites content that it could not read without keeping a copy. All I/O blocks. */
 final class WindowFile {
@@ -37,10 +37,10 @@ final class WindowFile {
     }
 
     /** Merges the set into the file, repairs any damage, and returns the result once it is durable. */
-    WindowSet merge(WindowSet set, Instant now) throws IOException {
+    WindowSet merge(WindowSet set, UnaryOperator<WindowSet> retain) throws IOException {
         directory.lock();
         WindowCodec.Decoded stored = read();
-        WindowSet merged = set.merge(stored.set()).prune(now);
+        WindowSet merged = retain.apply(set.merge(stored.set()));
         if (stored.damaged() || !merged.equals(stored.set())) {
             file.write(() -> WindowCodec.encode(merged).getBytes());
         }

@@ -2,6 +2,7 @@ package io.quorumwatch.maintenance;
 
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
+import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -34,8 +35,11 @@ final class WindowReplicator {
     private final Vertx vertx;
     private final FleetTransport transport;
     private final Supplier<WindowSet> current;
+    private final AgentClock clock;
 
-    WindowReplicator(Vertx vertx, FleetTransport transport, String name, Supplier<WindowSet> current) {
+    WindowReplicator(
+            Vertx vertx, FleetTransport transport, String name, Supplier<WindowSet> current, AgentClock clock) {
+        this.clock = clock;
         digestTopic = name + ".digest";
         windowsTopic = name + ".windows";
         this.vertx = vertx;
@@ -48,14 +52,14 @@ final class WindowReplicator {
         transport.respond(windowsTopic, (sender, body) -> receiver.apply(body));
         transport.respond(
                 digestTopic,
-                (sender, digest) -> digest.toString().equals(current.get().digest())
+                (sender, digest) -> digest.toString().equals(digest())
                         ? Future.succeededFuture(Buffer.buffer())
                         : encode().compose(body -> transport.request(sender, windowsTopic, body, TIMEOUT)));
         transport.onMembership(membership -> announce());
     }
 
     void announce() {
-        transport.publish(digestTopic, Buffer.buffer(current.get().digest()));
+        transport.publish(digestTopic, Buffer.buffer(digest()));
     }
 
     /** Sends the windows to all live agents, and returns how many of the expected agents did not confirm them. */
@@ -84,6 +88,11 @@ final class WindowReplicator {
                                     .toList(),
                             Math.max(membership.expected(), membership.agents().size())));
         });
+    }
+
+    /** Leaves out old entries, because agents delete those at different times. */
+    private String digest() {
+        return current.get().prune(clock.wall()).digest();
     }
 
     private Future<Buffer> encode() {

@@ -4,10 +4,12 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Function;
 
 /**
  * The windows added through the API, as a two-phase set: merging is commutative and idempotent, and a tombstone always wins.
@@ -47,12 +49,35 @@ record WindowSet(Map<String, Window> windows, Map<String, Instant> tombstones) {
 
     /** Drops old entries. A tombstone is no longer needed then, because every copy of its window has expired. */
     WindowSet prune(Instant now) {
-        Instant cutoff = now.minus(RETENTION);
         Map<String, Window> added = new HashMap<>(windows);
-        added.values().removeIf(window -> window.scope().isOver(cutoff));
+        added.values().removeIf(window -> isOld(window.scope().until(), now));
         Map<String, Instant> ended = new HashMap<>(tombstones);
-        ended.values().removeIf(until -> !until.isAfter(cutoff));
+        ended.values().removeIf(until -> isOld(until, now));
         return new WindowSet(added, ended);
+    }
+
+    /** Drops only as many old entries as it takes to be below both limits, the oldest first, and windows before tombstones. */
+    WindowSet makeRoom(Instant now, int maxWindows, int maxEntries) {
+        Map<String, Window> added = new HashMap<>(windows);
+        int excess = Math.max(windows.size() - maxWindows, size() - maxEntries) + 1;
+        dropOldest(added, window -> window.scope().until(), excess, now);
+        Map<String, Instant> ended = new HashMap<>(tombstones);
+        dropOldest(ended, until -> until, added.size() + ended.size() - maxEntries + 1, now);
+        return new WindowSet(added, ended);
+    }
+
+    private static <T> void dropOldest(Map<String, T> entries, Function<T, Instant> end, int count, Instant now) {
+        entries.entrySet().stream()
+                .filter(entry -> isOld(end.apply(entry.getValue()), now))
+                .sorted(Map.Entry.comparingByValue(Comparator.comparing(end)))
+                .limit(Math.max(0, count))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(entries::remove);
+    }
+
+    static boolean isOld(Instant end, Instant now) {
+        return !end.isAfter(now.minus(RETENTION));
     }
 
     int size() {

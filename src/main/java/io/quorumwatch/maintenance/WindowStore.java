@@ -3,6 +3,7 @@ package io.quorumwatch.maintenance;
 import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.internal.disk.DiskTrouble;
 import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.time.ClockSteps;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import java.io.IOException;
 import java.time.Instant;
@@ -15,16 +16,18 @@ final class WindowStore {
     static final int MAX_WINDOWS = 500;
 
     /** Includes tombstones. Only additions are limited: ending and replication must always succeed. */
-    private static final int MAX_ENTRIES = 10_000;
+    static final int MAX_ENTRIES = 10_000;
 
     private final String name;
+    private final ClockSteps steps;
     private final @Nullable WindowFile file;
     private volatile WindowSet set = WindowSet.EMPTY;
     private volatile List<String> problems = List.of();
 
-    /** The name is that of the file, without its extension. */
-    WindowStore(@Nullable StateDirectory directory, String name) {
+    /** The name is that of the file, without its extension. Each time that the store is given must have been observed by {@code steps}. */
+    WindowStore(@Nullable StateDirectory directory, String name, ClockSteps steps) {
         this.name = name;
+        this.steps = steps;
         file = directory == null ? null : new WindowFile(directory, name);
     }
 
@@ -56,7 +59,7 @@ final class WindowStore {
                     "end windows or wait for them to expire; one window can cover several clusters");
         }
         try {
-            set = file.merge(set.add(window), now);
+            set = file.merge(set.add(window), merged -> retain(merged, now));
         } catch (IOException failure) {
             throw new MaintenanceException(
                     Kind.UNAVAILABLE,
@@ -84,15 +87,15 @@ final class WindowStore {
 
     /** Merges the set with memory and the file. Returns false if the file could not be updated. */
     boolean merge(WindowSet other, Instant now) {
-        set = set.merge(other).prune(now);
+        set = retain(set.merge(other), now);
         if (file == null) {
             return true;
         }
         try {
             WindowCodec.Decoded stored = file.read();
-            set = set.merge(stored.set()).prune(now);
+            set = retain(set.merge(stored.set()), now);
             if (stored.damaged() || !set.equals(stored.set())) {
-                set = file.merge(set, now);
+                set = file.merge(set, merged -> retain(merged, now));
             }
             problems = file.backups().stream()
                     .map(backup -> "the " + name
@@ -104,6 +107,11 @@ final class WindowStore {
             problems = List.of(describe(file, failure));
             return false;
         }
+    }
+
+    /** By a clock that is ahead, everything looks old. */
+    private WindowSet retain(WindowSet all, Instant now) {
+        return steps.isTrusted() ? all.prune(now) : all.makeRoom(now, MAX_WINDOWS, MAX_ENTRIES);
     }
 
     private static String describe(WindowFile file, IOException failure) {

@@ -69,7 +69,7 @@ final class SimulatedCluster implements Advisor {
                 null,
                 name -> snapshot.state(),
                 schedule -> Future.succeededFuture(),
-                clock);
+                clock.steady());
         Waiting.await(vertx.deployVerticle(manager));
         discovered();
         reload();

@@ -24,6 +24,22 @@ public final class SetClock implements AgentClock {
         wall = wall.plus(passed);
     }
 
+    /** The same wall clock with a monotonic one that follows it, so that moving it is no step. */
+    public AgentClock steady() {
+        Instant origin = wall;
+        return new AgentClock() {
+            @Override
+            public Instant wall() {
+                return wall;
+            }
+
+            @Override
+            public long nanos() {
+                return Duration.between(origin, wall).toNanos();
+            }
+        };
+    }
+
     @Override
     public Instant wall() {
         return wall;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.restart.Reservation;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +29,7 @@ class PlannedRestartsTest {
 
     private boolean silences(WindowSet set, int second, boolean returned) {
         Instant now = Instant.ofEpochSecond(second);
-        return planned.update(set, each -> each.toReservation(Map.of()), each -> returned, now).stream()
+        return planned.update(set, each -> each.toReservation(Map.of(), Duration.ZERO), each -> returned, now).stream()
                 .anyMatch(each -> !each.scope().isOver(now));
     }
 

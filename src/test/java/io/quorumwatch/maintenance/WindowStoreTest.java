@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.internal.time.ClockSteps;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,6 +27,7 @@ class WindowStoreTest {
     @TempDir
     private Path directory;
 
+    private final ClockSteps steps = new ClockSteps();
     private Path file;
     private WindowStore store;
 
@@ -45,6 +47,8 @@ class WindowStoreTest {
 
         assertThat(restarted.merge(outdated, NOW)).isTrue();
         assertThat(restarted.set().windows().values()).containsExactly(window("second"));
+        var unused = steps.observe(NOW, 0);
+        unused = steps.observe(NOW.plus(Duration.ofDays(1)), Duration.ofDays(1).toNanos());
         assertThat(restarted.merge(outdated, NOW.plus(Duration.ofDays(1)))).isTrue();
         assertThat(restart().set()).isEqualTo(WindowSet.EMPTY);
     }
@@ -96,7 +100,7 @@ class WindowStoreTest {
 
     @Test
     void addingNeedsADirectoryAndRoom() {
-        assertThatThrownBy(() -> new WindowStore(null, "maintenance").add(window("third"), NOW))
+        assertThatThrownBy(() -> new WindowStore(null, "maintenance", steps).add(window("third"), NOW))
                 .hasMessageContaining("cannot persist");
         Map<String, Window> many = IntStream.range(2, WindowStore.MAX_WINDOWS)
                 .mapToObj(String::valueOf)
@@ -105,16 +109,47 @@ class WindowStoreTest {
         assertThatThrownBy(() -> store.add(window("third"), NOW)).hasMessageContaining("too many");
     }
 
+    @Test
+    void dropsOnlyTheOldestEntriesToMakeRoom() {
+        Map<String, Window> many = IntStream.range(2, WindowStore.MAX_WINDOWS)
+                .mapToObj(i -> window(String.valueOf(i), NOW.plusSeconds(60L * i)))
+                .collect(Collectors.toMap(Window::id, window -> window));
+        assertThat(store.merge(new WindowSet(many, Map.of()), NOW)).isTrue();
+        Instant ahead = NOW.plus(Duration.ofDays(1));
+
+        assertThat(store.merge(WindowSet.EMPTY, ahead)).isTrue();
+        store.add(window("third", ahead.plusSeconds(60)), ahead);
+
+        assertThat(restart().set().windows())
+                .containsKeys("third")
+                .containsAllEntriesOf(many)
+                .doesNotContainKeys("first", "second");
+    }
+
+    @Test
+    void tombstonesMakeRoomToo() {
+        Map<String, Instant> ended = IntStream.range(2, WindowStore.MAX_ENTRIES)
+                .boxed()
+                .collect(Collectors.toMap(String::valueOf, i -> NOW.minus(Duration.ofDays(1))));
+        assertThat(store.merge(new WindowSet(Map.of(), ended), NOW)).isTrue();
+
+        store.add(window("third"), NOW);
+
+        assertThat(store.set().windows()).containsOnlyKeys("first", "second", "third");
+    }
+
     private WindowStore restart() {
-        WindowStore restarted = new WindowStore(StateDirectories.of(directory), "maintenance");
+        WindowStore restarted = new WindowStore(StateDirectories.of(directory), "maintenance", steps);
         var unused = restarted.merge(WindowSet.EMPTY, NOW);
         return restarted;
     }
 
     private static Window window(String id) {
+        return window(id, NOW.plusSeconds(60));
+    }
+
+    private static Window window(String id, Instant until) {
         return new Window(
-                id,
-                new Maintenance(Set.of("kv"), Set.of("m1"), NOW, NOW.plusSeconds(60), false, "größere \"Platte\" 🔧"),
-                null);
+                id, new Maintenance(Set.of("kv"), Set.of("m1"), NOW, until, false, "größere \"Platte\" 🔧"), null);
     }
 }

@@ -355,7 +355,7 @@ class ReservationRoutesVertxTest {
                 transport,
                 cluster -> snapshot.state(),
                 schedule -> Future.succeededFuture(),
-                clock);
+                clock.steady());
         Site site = Site.inFleet(
                 new FleetSources(transport, () -> view(agent), () -> Map.of("acme", Committee.of(3))),
                 (cluster, member) -> null,
