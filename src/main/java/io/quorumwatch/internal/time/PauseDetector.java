@@ -37,7 +37,9 @@ public final class PauseDetector {
     private final long periodNanos;
     private @Nullable Instant lastWall;
     private long lastNanos;
-    private AgentDoubt lastPause = AgentDoubt.NONE;
+    private boolean doubted;
+    private long lastDoubtNanos;
+    private long pagesAfterNanos;
 
     /**
      * @param period how often it is fed
@@ -63,38 +65,33 @@ public final class PauseDetector {
         if (previousWall == null) {
             return null;
         }
+        Duration stalled = Duration.ofNanos(passed - periodNanos);
         if (wall.isBefore(previousWall) || apart(previousWall, wall, passed)) {
             Duration divergence =
                     Duration.between(previousWall, wall).minusNanos(passed).abs();
-            lastPause = AgentDoubt.NONE;
-            return doubt(wall, AgentDoubt.CLOCK_JUMPED, divergence);
+            return doubt(wall, nanos, stalled, AgentDoubt.CLOCK_JUMPED, divergence);
         }
-        Duration lost = Duration.ofNanos(passed - periodNanos);
-        if (lost.compareTo(JUMP) < 0) {
-            return null;
-        }
-        boolean repeated = lost.compareTo(LONG_PAUSE) < 0 && wall.isBefore(calmAt(lastPause));
-        lastPause = repeated ? repeatedPause(wall, lost) : doubt(wall, AgentDoubt.PAUSED, lost);
-        return lastPause;
+        return stalled.compareTo(JUMP) < 0 ? null : doubt(wall, nanos, stalled, AgentDoubt.PAUSED, stalled);
     }
 
     /**
-     * An agent that keeps pausing must still page, so only the first pause of a series delays pages. After that delay, a pause suspends
-     * evaluation only if the agent runs long enough between pauses to resume it.
+     * An agent that keeps pausing, or whose clock keeps stepping, must still page, so only the first doubt of a series delays pages. After
+     * that delay, a doubt suspends evaluation only if the agent runs long enough between them to resume it.
      */
-    private AgentDoubt repeatedPause(Instant at, Duration lost) {
-        Duration ran = Duration.between(lastPause.at(), at).minus(lost);
-        boolean settles = at.isBefore(lastPause.pagesAfter()) || ran.compareTo(SETTLE.multipliedBy(3)) >= 0;
-        return new AgentDoubt(
-                at, settles ? at.plus(SETTLE) : at, lastPause.pagesAfter(), AgentDoubt.PAUSED, lost.toMillis());
+    private AgentDoubt doubt(Instant at, long nanos, Duration stalled, String reason, Duration lost) {
+        Duration sinceLast = Duration.ofNanos(nanos - lastDoubtNanos);
+        if (!doubted || sinceLast.compareTo(CALM) >= 0 || stalled.compareTo(LONG_PAUSE) >= 0) {
+            pagesAfterNanos = nanos + CALM.toNanos();
+        }
+        doubted = true;
+        lastDoubtNanos = nanos;
+        long heldNanos = pagesAfterNanos - nanos;
+        boolean settles = heldNanos > 0 || sinceLast.minus(stalled).compareTo(SETTLE.multipliedBy(3)) >= 0;
+        return new AgentDoubt(at, settles ? at.plus(SETTLE) : at, at.plusNanos(heldNanos), reason, lost.toMillis());
     }
 
     private static boolean apart(Instant before, Instant now, long passedNanos) {
         long wallMillis = now.toEpochMilli() - before.toEpochMilli();
         return Math.abs(wallMillis - passedNanos / 1_000_000) >= JUMP_MILLIS;
-    }
-
-    private AgentDoubt doubt(Instant at, String reason, Duration lost) {
-        return new AgentDoubt(at, at.plus(SETTLE), at.plus(CALM), reason, lost.toMillis());
     }
 }

@@ -13,6 +13,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.internal.time.Instants;
+import io.quorumwatch.internal.time.PauseDetector;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.ClusterState;
@@ -160,9 +161,12 @@ public final class ConcernJudge {
 
     /**
      * Forgets what it has seen, and judges by these rules, which have seen nothing: the times of what was seen cannot be compared with
-     * those to come. What fired stays so until it is seen to be over, and is handed to them as after a restart.
+     * those to come. What fired stays so until it is seen to be over, and is handed to them as after a restart. A pending period
+     * continues, or a clock that keeps stepping would never let it end.
+     *
+     * @param seenUntil the last time before the step
      */
-    public void startOver(ProfileRules fresh, Instant now) {
+    public void startOver(ProfileRules fresh, Instant seenUntil, Instant now) {
         rules = guarded(fresh);
         view = new ClusterView(plan);
         timelines.forEach((condition, subject, timeline) -> {
@@ -173,6 +177,11 @@ public final class ConcernJudge {
                 if (!longer.isZero()) {
                     timeline.showsFrom(now.plus(plan.tellsAfter()).plus(longer));
                 }
+            } else {
+                timeline.clockStepped(
+                        Duration.between(seenUntil, now),
+                        now,
+                        now.plus(plan.tellsAfter()).plus(PauseDetector.CALM));
             }
         });
     }

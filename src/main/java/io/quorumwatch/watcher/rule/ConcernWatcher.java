@@ -82,6 +82,8 @@ public abstract class ConcernWatcher extends VerticleBase {
     /** When the wall clock was moved last. */
     private Instant comparableFrom = Instant.MIN;
 
+    private Instant evaluatedAt = Instant.EPOCH;
+
     private Consumer<WatcherHeartbeat> alive = heartbeat -> {};
     private @Nullable PollLoop heartbeats;
     private LoopMonitor.@Nullable Subscription pauses;
@@ -203,6 +205,7 @@ public abstract class ConcernWatcher extends VerticleBase {
     private void updateTimers() {
         if (pauses == null && !clusters.isEmpty()) {
             pauses = LoopMonitor.onDoubt(context, Timers.of(vertx), clock, this::loopPaused);
+            evaluatedAt = clock.wall();
             String concern =
                     clusters.values().iterator().next().judge().concern().word();
             heartbeats = new PollLoop(Timers.of(vertx), clock, ConcernJudge.HEARTBEAT, tick -> heartbeat());
@@ -319,7 +322,8 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     /** The wall time, after any pause has been applied: a pending period must not run out while the agent was not running. */
     private Instant now() {
-        return pauses == null ? clock.wall() : pauses.now();
+        evaluatedAt = pauses == null ? clock.wall() : pauses.now();
+        return evaluatedAt;
     }
 
     /** This event loop was paused or saw the clock jump. It may run before {@link Addresses#DOUBT} reports that. */
@@ -329,9 +333,10 @@ public abstract class ConcernWatcher extends VerticleBase {
         for (WatchedCluster watched : clusters.values()) {
             watched.judge().doubt(doubt);
             if (startsOver) {
-                watched.judge().startOver(rules.apply(watched.judge().plan()), doubt.at());
+                watched.judge().startOver(rules.apply(watched.judge().plan()), evaluatedAt, doubt.at());
             }
         }
+        evaluatedAt = doubt.at();
     }
 
     /** Asks those whose time has come, then waits for the next. */

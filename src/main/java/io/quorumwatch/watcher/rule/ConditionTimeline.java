@@ -115,6 +115,15 @@ final class ConditionTimeline {
         this.tellsFrom = tellsFrom;
     }
 
+    /** Moves a running pending period by a step of the clock, and pauses it until the new rules can tell whether the condition is still true. */
+    void clockStepped(Duration step, Instant now, Instant tellsFrom) {
+        if (trueSince != null) {
+            trueSince = trueSince.plus(step);
+            hiddenSince = hiddenSince == null ? now : hiddenSince.plus(step);
+            this.tellsFrom = tellsFrom;
+        }
+    }
+
     /** Its rules have begun anew, and do not find it true before that time. */
     void showsFrom(Instant time) {
         tellsFrom = time;

@@ -64,6 +64,23 @@ class PauseDetectorTest {
                 .isEqualTo(time.wall().plusSeconds(30));
     }
 
+    @ParameterizedTest
+    @CsvSource({"3, -3", "-3600, -3600", "10800, 10800", "-3600, 0"})
+    void onlyTheFirstOfASeriesOfStepsAndPausesDelaysPages(int evenStep, int oddStep) {
+        assertThat(observe()).isNull();
+        for (int i = 0; i < 6; i++) {
+            int step = i % 2 == 0 ? evenStep : oddStep;
+            for (int second = 0; second < 10; second++) {
+                assertThat(observeAfter(Duration.ofSeconds(1))).isNull();
+            }
+            time.moveWall(Duration.ofSeconds(step));
+
+            assertThat(observeAfter(Duration.ofSeconds(step == 0 ? 3 : 0)))
+                    .extracting(AgentDoubt::pagesAfter)
+                    .isEqualTo(time.wall().plusSeconds(30L - 10L * i - (oddStep == 0 ? 3L * ((i + 1) / 2) : 0)));
+        }
+    }
+
     private @Nullable AgentDoubt pauseAfterRunning(int runSeconds, int pauseSeconds) {
         for (int second = 0; second < runSeconds; second++) {
             assertThat(observeAfter(Duration.ofSeconds(1))).isNull();

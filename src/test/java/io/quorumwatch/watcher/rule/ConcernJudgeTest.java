@@ -29,6 +29,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a judge repeats every few seconds. */
 class ConcernJudgeTest {
@@ -91,7 +93,7 @@ class ConcernJudgeTest {
         escalations.hear(new LogEvent("kv", "m1", "committee", BEGIN, BEGIN, EventKind.DUPLICATE_CLIENT, Map.of(), ""));
         assertThat(escalations.judge(BEGIN)).singleElement().matches(Verdict::firing);
 
-        escalations.startOver(new ProfileRules(List.of(new EscalationRules(zipnet))), BEGIN.plusSeconds(60));
+        escalations.startOver(new ProfileRules(List.of(new EscalationRules(zipnet))), BEGIN, BEGIN.plusSeconds(60));
 
         assertThat(escalations.heartbeat(BEGIN.plusSeconds(120)))
                 .singleElement()
@@ -104,9 +106,32 @@ class ConcernJudgeTest {
         ConcernJudge members = new ConcernJudge(zipnet, new BaselineRules(zipnet));
         assertThat(computes(members, 0, 400)).endsWith(VerdictState.FIRING);
 
-        members.startOver(new ProfileRules(List.of(new BaselineRules(zipnet))), BEGIN.minusSeconds(3600));
+        members.startOver(
+                new ProfileRules(List.of(new BaselineRules(zipnet))), BEGIN.plusSeconds(400), BEGIN.minusSeconds(3600));
 
         assertThat(computes(members, -3600, 70)).containsExactly(VerdictState.UNKNOWN, VerdictState.FIRING);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {-3600, 3600})
+    void aPendingPeriodCountsOnlyTheElapsedTimeAcrossAStepOfTheClock(int step) {
+        ConcernJudge paging =
+                judgeWith(new ThresholdOverride(true, Duration.ofSeconds(20), Duration.ofSeconds(20), null, null));
+        for (int second = 0; second <= 10; second++) {
+            paging.read(refused(second));
+        }
+        assertThat(down(paging, 10).state()).isEqualTo(VerdictState.PENDING);
+
+        paging.startOver(
+                new ProfileRules(List.of(MemberWatcher.rules())), BEGIN.plusSeconds(10), BEGIN.plusSeconds(step));
+
+        assertThat(down(paging, step).state()).isEqualTo(VerdictState.UNKNOWN);
+        // The new rule needs ten seconds to call the member down, and ten of the pending period remain.
+        for (int second = 0; second < 20; second++) {
+            paging.read(refused(step + second));
+            assertThat(down(paging, step + second).firing()).isFalse();
+        }
+        assertThat(down(paging, step + 20).firing()).isTrue();
     }
 
     private static WatchPlan zipnetOfOne() {
