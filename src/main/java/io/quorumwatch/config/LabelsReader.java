@@ -81,7 +81,7 @@ final class LabelsReader {
         Map<String, String> labels = new TreeMap<>();
         for (String name : section.keys()) {
             Setting label = Objects.requireNonNull(section.find(name));
-            String value = label.text("a label value");
+            String value = label.textWithJoiners("a label value");
             if (!NAME.matcher(name).matches()) {
                 String suggestion = name.replaceAll("\\W", "_");
                 label.refuse(

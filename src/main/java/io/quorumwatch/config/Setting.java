@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -91,6 +92,16 @@ final class Setting {
     /** Printable text of bounded length; {@code allowed} says in a message what kind of text. */
     @Nullable
     String text(String allowed) {
+        return text(allowed, OneLine::isPrintable);
+    }
+
+    /** Like {@link #text(String)}, but with the joiners U+200C and U+200D, which Persian, Indic scripts and emoji need. */
+    @Nullable
+    String textWithJoiners(String allowed) {
+        return text(allowed, point -> OneLine.isPrintable(point) || point == 0x200C || point == 0x200D);
+    }
+
+    private @Nullable String text(String allowed, IntPredicate printable) {
         String text = characters();
         if (!isScalar() || !hasPlainTag() || text.isBlank()) {
             refuse(allowed);
@@ -99,7 +110,7 @@ final class Setting {
                     "value has " + text.length() + " characters",
                     allowed + ", at most " + LONGEST_TEXT + " characters",
                     null);
-        } else if (!text.codePoints().allMatch(OneLine::isPrintable)) {
+        } else if (!text.codePoints().allMatch(printable)) {
             refuse(OneLine.quoted(text), allowed + ", in printable characters", null);
         } else {
             return text;

@@ -108,6 +108,21 @@ class NotifyReaderTest {
     }
 
     @Test
+    void onlyALabelValueMayHoldJoiners() throws InvalidConfigException {
+        assertThat(parse("", "labels: {team: \"a\\u200Cb\\u200Dc\"}", "")
+                        .clusters()
+                        .get(0)
+                        .options()
+                        .labels())
+                .containsEntry("team", "a\u200Cb\u200Dc");
+        assertThatThrownBy(() -> parse("", "labels: {team: \"a\\u202Eb\"}", "")).hasMessageContaining("printable");
+        assertThatThrownBy(() -> parse("", "labels: {\"a\\u200Db\": c}", ""))
+                .hasMessageContaining("invalid label name");
+        assertThatThrownBy(() -> parse("", "", "logs: {gateway: {url: 'http://h', unit: \"a\\u200Db\"}}"))
+                .hasMessageContaining("printable");
+    }
+
+    @Test
     void aPlainPagerDutyEntryIsARoutingKey() throws InvalidConfigException {
         AgentConfig config = parse("pagerduty: [" + MockReceiver.ROUTING_KEY + "]", "", "");
 

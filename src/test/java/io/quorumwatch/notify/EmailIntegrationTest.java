@@ -14,7 +14,11 @@ import io.quorumwatch.notify.message.MessageText;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.mail.MailMessage;
 import io.vertx.ext.mail.mailencoder.MailEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -80,6 +84,21 @@ class EmailIntegrationTest {
 
         assertThat(mail.getSubject()).isEqualTo("[Firing (page)] kv: member-down (m0)");
         assertThat(mail.getHtml()).contains(">kv: member-down (m0)</h2>");
+    }
+
+    @Test
+    void theSubjectKeepsCharactersOutsideTheBasicPlane() throws InvalidConfigException {
+        String text = "🔥 𠮷田 ".repeat(6).strip();
+        String header = mail("a", ExampleAlerts.page("kv-1", "refused", text), Occasion.FIRST, 0)
+                .getHeaders()
+                .get("Subject");
+
+        assertThat(Stream.of(header.split(" ", -1))
+                        .map(word ->
+                                Base64.getDecoder().decode(word.substring("=?UTF-8?B?".length(), word.length() - 2)))
+                        .map(bytes -> new String(bytes, StandardCharsets.UTF_8))
+                        .collect(Collectors.joining()))
+                .contains(text);
     }
 
     @Test

@@ -23,16 +23,20 @@ final class ExampleAlerts {
     private ExampleAlerts() {}
 
     static Alert page(String id, String evidence) {
+        return page(id, evidence, "m0");
+    }
+
+    static Alert page(String id, String evidence, String member) {
         RankedCause cause = new RankedCause(
                         "member-stopped",
                         Likelihood.VERY_LIKELY,
-                        List.of("m0"),
+                        List.of(member),
                         List.of(evidence),
                         List.of(),
                         List.of(),
                         "Start m0.")
                 .asProven();
-        IncidentCondition condition = new IncidentCondition("member-down", "m0", Severity.PAGE, NOW, true, null);
+        IncidentCondition condition = new IncidentCondition("member-down", member, Severity.PAGE, NOW, true, null);
         Incident incident = new Incident(
                 "kv", id, IncidentState.OPENED, NOW, NOW, null, Severity.PAGE, List.of(condition), List.of(cause));
         return Alert.assumed(CONTEXT, Channel.ON_CALL, incident, NOW);

@@ -31,11 +31,12 @@ public record EmailIntegration(Email email) implements MessageIntegration {
         // Mailboxes drop a repeated id. That suits a retry or a second agent, but each reminder needs its own.
         Instant changed = occasion == Occasion.REMINDER && !alert.resolved() ? now : alert.firedAt();
         String to = String.join(", ", email.to());
+        String subject = "[" + text.status() + "] "
+                + PlainText.fit(text.message().title(), MAX_SUBJECT).replace('\n', ' ');
         MailMessage mail = new MailMessage()
                 .setFrom(email.from())
                 .setTo(email.recipient())
-                .setSubject("[" + text.status() + "] "
-                        + PlainText.fit(text.message().title(), MAX_SUBJECT).replace('\n', ' '))
+                .setSubject(subject)
                 .setText(body.text())
                 .setHtml(body.html())
                 .addHeader("From", MailHeaders.address(email.from()))
@@ -46,6 +47,10 @@ public record EmailIntegration(Email email) implements MessageIntegration {
                 .addHeader("In-Reply-To", thread)
                 .addHeader("References", thread)
                 .addHeader("Auto-Submitted", "auto-generated");
+        if (!MailHeaders.isAscii(subject)) {
+            // The client's own encoding turns each character outside the basic plane into "??".
+            mail.addHeader("Subject", MailHeaders.encode(subject));
+        }
         return PrivateJson.encode(mail.toJson());
     }
 
