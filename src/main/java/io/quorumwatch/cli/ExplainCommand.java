@@ -9,6 +9,8 @@ import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.cli.console.TerminalText;
+import io.quorumwatch.internal.JsonStreams;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -29,6 +31,9 @@ final class ExplainCommand implements Callable<Integer> {
 
     /** Each takes a request, and more would not fit on a screen. */
     private static final int MAX_ANSWERED_CLUSTERS = 10;
+
+    /** For each, the agent scrapes the cluster again, which takes up to a second. */
+    private static final int MAX_RECOVERY_HINTS = 3;
 
     private final Console console;
 
@@ -59,13 +64,11 @@ final class ExplainCommand implements Callable<Integer> {
         if (!incidents.isArray()) {
             throw agent.noAgent("/api/v1/incidents", reply.status());
         }
-        boolean found = false;
-        for (JsonNode each : incidents) {
-            if (wanted == null ? open(each) : named(each, wanted)) {
-                print(each);
-                found = true;
-            }
-        }
+        List<JsonNode> selected = JsonStreams.values(incidents)
+                .filter(each -> wanted == null ? open(each) : named(each, wanted))
+                .toList();
+        print(selected);
+        boolean found = !selected.isEmpty();
         if (!found && wanted != null) {
             if (answer(wanted, incidents)) {
                 return ExitCode.OK;
@@ -77,7 +80,7 @@ final class ExplainCommand implements Callable<Integer> {
                 throw CommandFailure.failed(
                         "no incident or cluster matches '" + wanted + "'; known incidents: " + known(incidents));
             }
-            print(superseding.body());
+            print(List.of(superseding.body()));
         } else if (!found && !format.isJson()) {
             console.out().println("No open incidents.");
             answerAll(incidents);
@@ -149,13 +152,23 @@ final class ExplainCommand implements Callable<Integer> {
         return ids.length() == 0 ? "none" : ids.toString();
     }
 
-    private void print(JsonNode incident) {
+    private void print(List<JsonNode> incidents) {
         if (format.isJson()) {
-            console.out().println(incident);
-        } else {
+            incidents.forEach(console.out()::println);
+            return;
+        }
+        boolean hints =
+                incidents.stream().filter(RecoverCommand::mayNeedRecovery).count() <= MAX_RECOVERY_HINTS;
+        for (JsonNode incident : incidents) {
             new IncidentText(console.styledOut(), Colour.ofProcess()).whole(TerminalText.escape(incident), allCauses);
             DeliveryText.sections(incident, isSettled(incident)).forEach(console.out()::println);
-            RecoverCommand.suggestion(agent, incident).forEach(console.out()::println);
+            if (hints) {
+                RecoverCommand.suggestion(agent, incident).forEach(console.out()::println);
+            }
+        }
+        if (!hints) {
+            console.out().println();
+            console.out().println("To see whether a cluster has a recovery plan, run: quorumwatch explain CLUSTER");
         }
     }
 }

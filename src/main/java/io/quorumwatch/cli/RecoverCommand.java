@@ -101,9 +101,7 @@ final class RecoverCommand implements Callable<Integer> {
 
     /** The lines that end the explanation of an open incident in which a cluster has lost its quorum or its primary; otherwise none. */
     static List<String> suggestion(AgentAddress agent, JsonNode incident) {
-        boolean applies = incident.path("resolved_at").isNull()
-                && JsonStreams.values(incident.path("findings")).anyMatch(RecoverCommand::isLostQuorum);
-        if (!applies) {
+        if (!mayNeedRecovery(incident)) {
             return List.of();
         }
         String cluster = incident.path("watched").asText();
@@ -126,6 +124,11 @@ final class RecoverCommand implements Callable<Integer> {
                 "Only if some members' data is gone for good, print a recovery plan. Name those in --lost, and silent survivors in --intact"
                         + (agent.given() ? ", and add your options for the agent:" : ":"),
                 "  quorumwatch recover " + (cluster.startsWith("-") ? lost + " -- " + cluster : cluster + " " + lost));
+    }
+
+    static boolean mayNeedRecovery(JsonNode incident) {
+        return incident.path("resolved_at").isNull()
+                && JsonStreams.values(incident.path("findings")).anyMatch(RecoverCommand::isLostQuorum);
     }
 
     private static boolean isLostQuorum(JsonNode finding) {

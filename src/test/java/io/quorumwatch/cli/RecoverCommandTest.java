@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.cli.agent.FakeAgent;
+import java.util.StringJoiner;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +56,28 @@ class RecoverCommandTest {
 
         assertThat(ended.outLines()).last().isEqualTo("  quorumwatch recover " + arguments);
         assertThat(ended.outLines()).anyMatch(line -> line.contains("--intact")).noneMatch(line -> line.contains("m0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, , 3", "4, , 0", "4, c2, 1"})
+    void aMassOutageIsExplainedWithoutAHintForEachCluster(int clusters, @Nullable String named, int hints) {
+        StringJoiner incidents = new StringJoiner(",", "{\"incidents\": [", "]}");
+        for (int i = 0; i < clusters; i++) {
+            incidents.add("""
+                    {"watched": "c%d", "resolved_at": null, "findings": [{"condition": "quorum-lost", "firing": true}]}""".formatted(i));
+            agent.says("/api/v1/clusters/c" + i + "/recovery", 200, "{\"missing\": [\"m0\", \"m1\"]}");
+        }
+        agent.says("/api/v1/incidents", 200, incidents.toString());
+        CliHarness cli = new CliHarness().with("explain", ExplainCommand::new);
+
+        Ended ended = named == null
+                ? cli.run("explain", "--url", agent.url())
+                : cli.run("explain", named, "--url", agent.url());
+
+        assertThat(ended.outLines())
+                .filteredOn(line -> line.contains("quorumwatch recover"))
+                .hasSize(hints);
+        assertThat(ended.out().contains("has a recovery plan")).isEqualTo(hints == 0);
     }
 
     @ParameterizedTest
