@@ -24,6 +24,8 @@ class LimitsPageTest {
             Configuration        | count | config.BoundedParser               | MAX_NODES
             Configuration        | count | config.BoundedParser               | DEEPEST
             The same             | count | config.BoundedParser               | MAX_EXPANDED_NODES
+            Pattern of           | count | source.discovery.FilePatterns      | MOST_FILES
+            Value in             | count | config.Setting                     | LONGEST_TEXT
             Labels               | count | config.LabelsReader                | MAX_LABELS
             Labels               | count | config.LabelsReader                | MAX_VALUE_LENGTH
             Recipients           | count | config.EmailReader                 | MAX_RECIPIENTS

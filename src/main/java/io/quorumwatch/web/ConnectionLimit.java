@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionLimit {
 
-    private final int limit;
+    private final IntSupplier limits;
     private final Predicate<HttpConnection> isWebSocket;
 
     /** Each connection's latest response, null before its first request. Least recently used first. */
@@ -25,12 +26,13 @@ final class ConnectionLimit {
     /** A replaced connection keeps its file descriptor until its output is flushed, so these are bounded too. */
     private final Set<HttpConnection> closing = new HashSet<>();
 
-    ConnectionLimit(int limit, Predicate<HttpConnection> isWebSocket) {
-        this.limit = limit;
+    ConnectionLimit(IntSupplier limits, Predicate<HttpConnection> isWebSocket) {
+        this.limits = limits;
         this.isWebSocket = isWebSocket;
     }
 
     void opened(HttpConnection connection) {
+        int limit = limits.getAsInt();
         if (open.size() >= limit) {
             HttpConnection replaced = closing.size() < limit ? replaceable() : null;
             if (replaced == null) {

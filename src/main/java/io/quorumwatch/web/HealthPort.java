@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class HealthPort extends VerticleBase {
 
-    private static final int MAX_CONNECTIONS = 256;
+    static final int MAX_CONNECTIONS = 256;
 
     private static final Logger logger = LoggerFactory.getLogger(HealthPort.class);
 
@@ -33,7 +33,7 @@ public final class HealthPort extends VerticleBase {
     private final WebSources sources;
     private final ClusterDirectory clusters;
     private final AgentClock clock;
-    private final ConnectionLimit connections = new ConnectionLimit(MAX_CONNECTIONS, connection -> false);
+    private final ConnectionLimit connections = new ConnectionLimit(() -> MAX_CONNECTIONS, connection -> false);
     private volatile int port;
     private volatile boolean shuttingDown;
 

@@ -41,6 +41,7 @@ public final class WebFace extends VerticleBase {
     private final ProbeRoutes probes;
     private final OpenSockets sockets;
     private final ConnectionLimit connections;
+    private final DescriptorBudget descriptors = DescriptorBudget.ofProcess();
     private @Nullable HealthPages health;
     private @Nullable HttpServer server;
     private @Nullable BasicAuth auth;
@@ -63,7 +64,7 @@ public final class WebFace extends VerticleBase {
         this.sources = sources;
         this.clock = clock;
         probes = new ProbeRoutes(sources);
-        connections = new ConnectionLimit(settings.limits().connections(), this::isWebSocket);
+        connections = new ConnectionLimit(this::maxConnections, this::isWebSocket);
         sockets = new OpenSockets(settings.limits().unsentBytes(), connections::closed);
     }
 
@@ -216,6 +217,15 @@ public final class WebFace extends VerticleBase {
             return;
         }
         connections.opened(connection);
+    }
+
+    private int maxConnections() {
+        long members = sources.clusters().all().values().stream()
+                .mapToLong(cluster -> cluster.state().members().size())
+                .sum();
+        return (int) Math.min(
+                settings.limits().connections(),
+                descriptors.connections(members, sockets.all().size()));
     }
 
     private boolean isWebSocket(HttpConnection connection) {
