@@ -1,5 +1,6 @@
 package io.quorumwatch.internal;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
@@ -130,6 +131,13 @@ public final class VertxInternals {
     /** Returns the position of Vert.x in the pipeline of a client connection, or null if the connection has no pipeline. */
     public static @Nullable ChannelHandlerContext channel(HttpConnection connection) {
         return connection instanceof HttpClientConnection client ? client.channelHandlerContext() : null;
+    }
+
+    /** Returns the channel that has accepted a server's connection, or null if the connection has none. */
+    public static @Nullable Channel listener(HttpConnection connection) {
+        return connection instanceof ConnectionBase accepted
+                ? accepted.channelHandlerContext().channel().parent()
+                : null;
     }
 
     /** Returns the position of Vert.x in the pipeline of a WebSocket. */

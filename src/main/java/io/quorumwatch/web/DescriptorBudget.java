@@ -15,7 +15,7 @@ record DescriptorBudget(long descriptors) {
     private static final int PER_MEMBER = 2;
 
     /** Each connection that a {@link ConnectionLimit} admits can have replaced one that is still closing. */
-    private static final int PER_CONNECTION = 2;
+    static final int PER_CONNECTION = 2;
 
     static DescriptorBudget ofProcess() {
         long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix

@@ -1,8 +1,11 @@
 package io.quorumwatch.web;
 
+import io.netty.channel.Channel;
 import io.quorumwatch.config.WebConfig;
 import io.quorumwatch.config.WebConfig.ServerTls;
+import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
@@ -42,6 +45,10 @@ public final class WebFace extends VerticleBase {
     private final OpenSockets sockets;
     private final ConnectionLimit connections;
     private final DescriptorBudget descriptors = DescriptorBudget.ofProcess();
+
+    /** The connections for which there are file descriptors. */
+    private volatile long affordable;
+
     private @Nullable HealthPages health;
     private @Nullable HttpServer server;
     private @Nullable BasicAuth auth;
@@ -64,7 +71,8 @@ public final class WebFace extends VerticleBase {
         this.sources = sources;
         this.clock = clock;
         probes = new ProbeRoutes(sources);
-        connections = new ConnectionLimit(this::maxConnections, this::isWebSocket);
+        connections = new ConnectionLimit(
+                () -> (int) Math.min(settings.limits().connections(), affordable), this::isWebSocket);
         sockets = new OpenSockets(settings.limits().unsentBytes(), connections::closed);
     }
 
@@ -92,7 +100,7 @@ public final class WebFace extends VerticleBase {
                     clock,
                     settings.limits().idleTimeout().dividedBy(3),
                     () -> sockets.all().forEach(OpenSocket::ping));
-            pulse.start(Duration.ZERO);
+            pulse.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
             reports = new ReportPulse(Timers.of(vertx), clock, sources.health());
             reports.start();
         });
@@ -216,16 +224,20 @@ public final class WebFace extends VerticleBase {
             connection.close();
             return;
         }
-        connections.opened(connection);
-    }
-
-    private int maxConnections() {
         long members = sources.clusters().all().values().stream()
                 .mapToLong(cluster -> cluster.state().members().size())
                 .sum();
-        return (int) Math.min(
-                settings.limits().connections(),
-                descriptors.connections(members, sockets.all().size()));
+        affordable = descriptors.connections(members, sockets.all().size());
+        limitAccepts(connection);
+        connections.opened(connection);
+    }
+
+    /** Vert.x reveals the listening channel only through a connection. */
+    private void limitAccepts(HttpConnection connection) {
+        Channel listener = VertxInternals.listener(connection);
+        if (listener != null && listener.pipeline().get(AcceptLimit.class) == null) {
+            listener.pipeline().addFirst(new AcceptLimit(() -> DescriptorBudget.PER_CONNECTION * affordable));
+        }
     }
 
     private boolean isWebSocket(HttpConnection connection) {
