@@ -164,6 +164,11 @@ class LauncherIT {
     }
 
     @Test
+    void aCheckDoesWithoutTheOptimizingCompilerButNotWithASmallHeap() throws Exception {
+        assertThat(launch("check", Map.of())).contains("TieredStopAtLevel=1").doesNotContain("-Xmn8m");
+    }
+
+    @Test
     void aShortCommandUsesAnArchiveFromTheBackgroundUntilTheJarChanges() throws Exception {
         assertThat(launch("status", Map.of())).contains("DumpLoadedClassList");
         awaitArchiveAttempt();
