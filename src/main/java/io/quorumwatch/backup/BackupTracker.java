@@ -4,6 +4,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
@@ -52,7 +53,7 @@ public final class BackupTracker extends VerticleBase {
         if (fleet != null) {
             fleet.subscribe(TOPIC, (sender, message) -> context.runOnContext(now -> receive(sender, message)));
             fleet.onMembership(agents -> share());
-            new PollLoop(Timers.of(vertx), clock, REPEAT, this::share).start(REPEAT);
+            new PollLoop(Timers.of(vertx), clock, REPEAT, this::share).start(REPEAT, LoopMonitor.REST_PERIOD);
         }
         return reports.isEmpty() ? Future.succeededFuture() : persist().otherwiseEmpty();
     }

@@ -100,7 +100,7 @@ public final class HealthAggregator extends VerticleBase {
         aliveNanos = clock.nanos();
         aliveAt = clock.wall();
         soon = new Alarm(Timers.of(vertx), clock, this::show);
-        new PollLoop(Timers.of(vertx), clock, REFRESH, this::show).start(REFRESH, LoopMonitor.PERIOD);
+        new PollLoop(Timers.of(vertx), clock, REFRESH, this::show).start(REFRESH, LoopMonitor.REST_PERIOD);
         VerdictAddresses addresses = new VerdictAddresses(bus, intercepting);
         verdictAddresses = addresses;
         if (intercepting) {

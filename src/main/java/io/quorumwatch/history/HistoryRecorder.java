@@ -72,7 +72,7 @@ public final class HistoryRecorder extends VerticleBase {
                         .onSuccess(sampled -> saveChanges())
                         .onFailure(failure -> logger.error("history_sampling_failed", failure)));
         loop = sampling;
-        return bestEffort(this::restore).onSuccess(restored -> sampling.start(Duration.ZERO, LoopMonitor.PERIOD));
+        return bestEffort(this::restore).onSuccess(restored -> sampling.start(Duration.ZERO, LoopMonitor.REST_PERIOD));
     }
 
     @Override

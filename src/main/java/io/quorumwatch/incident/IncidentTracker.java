@@ -112,7 +112,7 @@ public final class IncidentTracker extends VerticleBase {
     public Future<?> start() {
         BusCodec.registerAll(vertx.eventBus());
         batch = new Alarm(Timers.of(vertx), clock, this::evaluateBatch);
-        new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick).start(Duration.ZERO, LoopMonitor.PERIOD);
+        new PollLoop(Timers.of(vertx), clock, INTERVAL, this::tick).start(Duration.ZERO, LoopMonitor.REST_PERIOD);
         return LocalChannel.TABLES.subscribe(vertx.eventBus(), this::accept).completion();
     }
 

@@ -10,6 +10,7 @@ import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.ClockSteps;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
@@ -100,7 +101,7 @@ public final class MaintenanceManager extends VerticleBase {
                     }
                     sync = new PollLoop(
                             Timers.of(vertx), clock, SYNC_INTERVAL, tick -> Future.join(sync(), reservations.sync()));
-                    sync.start(Duration.ZERO);
+                    sync.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
                 });
     }
 

@@ -106,7 +106,7 @@ public final class Notifier extends VerticleBase {
         started.useMessageListener(MessageLogger::log);
         started.configure(config.notification());
         loop = new PollLoop(timers, clock, Dispatcher.INTERVAL, started::tick);
-        loop.start(Duration.ZERO, LoopMonitor.PERIOD);
+        loop.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
         incidents = vertx.eventBus().localConsumer(Addresses.INCIDENT, message -> started.update(message.body()));
         waits = LocalChannel.WAITS.subscribe(vertx.eventBus(), started::update);
         return Future.all(incidents.completion(), waits.completion());

@@ -2,6 +2,7 @@ package io.quorumwatch.runtime;
 
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
@@ -23,7 +24,8 @@ final class AcknowledgementExpiry extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        new PollLoop(Timers.of(vertx), clock, INTERVAL, () -> activity.expire(clock.wall())).start(Duration.ZERO);
+        new PollLoop(Timers.of(vertx), clock, INTERVAL, () -> activity.expire(clock.wall()))
+                .start(Duration.ZERO, LoopMonitor.REST_PERIOD);
         return Future.succeededFuture();
     }
 }

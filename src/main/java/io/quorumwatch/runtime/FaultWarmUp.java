@@ -46,7 +46,7 @@ final class FaultWarmUp extends VerticleBase {
     public Future<?> start() {
         if (!SKIPPED) {
             waiting = new PollLoop(Timers.of(vertx), clock, INTERVAL, this::beginIfScraped);
-            waiting.start(Duration.ZERO, LoopMonitor.PERIOD);
+            waiting.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
         }
         return Future.succeededFuture();
     }

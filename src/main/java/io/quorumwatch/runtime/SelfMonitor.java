@@ -92,7 +92,7 @@ final class SelfMonitor extends VerticleBase implements ScrapeObserver {
         int loops = LoopLagProbe.loopsOf(vertx);
         LoopLag lag = new LoopLag(loops);
         loop = new PollLoop(Timers.of(vertx), clock, EVERY, () -> beat(lag));
-        loop.start(Duration.ZERO, LoopMonitor.PERIOD);
+        loop.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
         return vertx.deployVerticle(() -> new LoopLagProbe(clock, lag), new DeploymentOptions().setInstances(loops));
     }
 

@@ -3,6 +3,7 @@ package io.quorumwatch.runtime;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Deadlines;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
@@ -21,6 +22,9 @@ final class StateKeeper extends VerticleBase {
     private final AgentClock clock;
     private @Nullable PollLoop loop;
 
+    /** Whether the last check found nothing to report. */
+    private boolean clean;
+
     StateKeeper(@Nullable StateDirectory directory, AgentClock clock) {
         this.directory = directory;
         this.clock = clock;
@@ -32,20 +36,28 @@ final class StateKeeper extends VerticleBase {
             StateDirectory state = directory;
             if (state != null) {
                 loop = new PollLoop(Timers.of(vertx), clock, INTERVAL, tick -> check(state, report));
-                loop.start(Duration.ZERO);
+                loop.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
             }
             return Future.succeededFuture();
         });
     }
 
     private Future<?> check(StateDirectory state, SelfReport report) {
+        if (!state.needsAttention() && clean) {
+            return Future.succeededFuture();
+        }
+        clean = false;
         return vertx.executeBlocking(
                         () -> {
                             state.retry();
                             return state.damagedFiles();
                         },
                         false)
-                .onSuccess(damaged -> report.stateFiles(state.saveError(), damaged));
+                .onSuccess(damaged -> {
+                    String error = state.saveError();
+                    clean = error == null && damaged.isEmpty();
+                    report.stateFiles(error, damaged);
+                });
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.state.LocalChannel;
@@ -38,7 +39,7 @@ public final class SelfWatcher extends VerticleBase {
         Timers timers = Timers.of(vertx);
         alarm = new Alarm(timers, clock, this::judge);
         new PollLoop(timers, clock, ConcernJudge.HEARTBEAT, () -> report(Kind.COMPLETE, judge.heartbeat(clock.wall())))
-                .start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT));
+                .start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT), LoopMonitor.REST_PERIOD);
         vertx.eventBus().<AgentDoubt>localConsumer(Addresses.DOUBT, message -> {
             rules.doubt(message.body());
             judge();

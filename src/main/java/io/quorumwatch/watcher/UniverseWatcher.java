@@ -5,6 +5,7 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
@@ -44,7 +45,7 @@ public final class UniverseWatcher extends VerticleBase {
                         clock,
                         ConcernJudge.HEARTBEAT,
                         () -> report(Kind.COMPLETE, panel.heartbeat(clock.wall())))
-                .start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT));
+                .start(PollLoop.phaseOf(getClass().getSimpleName(), ConcernJudge.HEARTBEAT), LoopMonitor.REST_PERIOD);
         MessageConsumer<AgentDoubt> doubts = bus.localConsumer(Addresses.DOUBT, message -> {
             panel.doubt(message.body());
             report(Kind.CHANGES, panel.tick(clock.wall()));

@@ -3,6 +3,7 @@ package io.quorumwatch.web;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.internal.time.LoopMonitor;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
@@ -62,7 +63,7 @@ final class BridgeRelay {
     private void subscribe(SockJSSocket socket, String address) {
         if (RELAYED.matcher(address).matches()) {
             if (subscribers.isEmpty()) {
-                loop.start(Duration.ZERO);
+                loop.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
             }
             subscribers.computeIfAbsent(address, first -> new HashSet<>()).add(socket);
         }

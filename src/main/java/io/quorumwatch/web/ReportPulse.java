@@ -34,7 +34,7 @@ final class ReportPulse {
     }
 
     void start() {
-        loop.start(Duration.ZERO, LoopMonitor.PERIOD);
+        loop.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
     }
 
     void stop() {

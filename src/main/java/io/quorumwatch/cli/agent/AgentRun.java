@@ -57,7 +57,7 @@ public final class AgentRun {
     /**
      * One event loop for each processor, half of what Vert.x has by default: each reading goes to a dozen subscribers, and every
      * further loop among them has to be woken up for it. Measured with {@code LookBenchmark}. Two at least, so that a busy one
-     * does not stop all, and no more for a small configuration, because each idle loop wakes ten times a second.
+     * does not stop all, and no more for a small configuration, because each idle loop wakes twice a second.
      */
     private static final int LOOPS = "small".equals(System.getProperty("quorumwatch.size"))
             ? 2

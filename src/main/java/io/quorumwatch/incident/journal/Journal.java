@@ -100,7 +100,7 @@ public final class Journal extends VerticleBase {
         return written.onComplete(opened -> {
             started = true;
             sayWhatIsRestored();
-            again.start(EVERY, LoopMonitor.PERIOD);
+            again.start(EVERY, LoopMonitor.REST_PERIOD);
         });
     }
 

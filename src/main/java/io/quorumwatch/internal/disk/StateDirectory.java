@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +37,7 @@ public final class StateDirectory implements AutoCloseable {
     private final Set<Path> folders = ConcurrentHashMap.newKeySet();
     private final Set<Path> awaitingCopy = ConcurrentHashMap.newKeySet();
     private final Map<Path, FailedSave> failedSaves = new ConcurrentSkipListMap<>();
+    private final AtomicBoolean listAgain = new AtomicBoolean();
     private volatile boolean owned;
     private boolean closed;
 
@@ -51,7 +53,10 @@ public final class StateDirectory implements AutoCloseable {
     /** Returns the file with this name, which is resolved against the directory. A store keeps the result, and no two stores share a name. */
     public <T> StateFile<T> file(String name, StateFile.Parser<T> parser, StateFile.Merge<T> merge) {
         Path file = path.resolve(name);
-        folders.add(folderOf(file));
+        if (folders.add(folderOf(file))) {
+            // It may hold copies from an earlier run.
+            listAgain.set(true);
+        }
         return new StateFile<>(this, file, parser, merge);
     }
 
@@ -110,6 +115,7 @@ public final class StateDirectory implements AutoCloseable {
             } else {
                 Files.move(file, copy, StandardCopyOption.ATOMIC_MOVE);
             }
+            listAgain.set(true);
         }
         awaitingCopy.remove(file);
     }
@@ -147,6 +153,11 @@ public final class StateDirectory implements AutoCloseable {
                     .addKeyValue("error", error)
                     .log("state_file_not_saved");
         }
+    }
+
+    /** Whether a save or a copy has failed, or the damaged files may have grown in number since the last call. Does not block. */
+    public boolean needsAttention() {
+        return listAgain.getAndSet(false) || !awaitingCopy.isEmpty() || !failedSaves.isEmpty();
     }
 
     /** Repeats every save and every copy that has failed. */

@@ -3,7 +3,6 @@ package io.quorumwatch.internal.time;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.internal.VertxInternals;
 import io.vertx.core.Context;
-import io.vertx.core.Future;
 import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.time.Duration;
@@ -12,7 +11,6 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
 
 /**
  * Detects pauses and clock jumps on one event loop, and measures its lag. All subscribers on that loop share one timer and one {@link
@@ -22,8 +20,11 @@ import java.util.function.LongSupplier;
  */
 public final class LoopMonitor implements Shareable {
 
-    /** Other timers fire on multiples of this period where they can, and so share the monitor's wake-up. */
-    public static final Duration PERIOD = Duration.ofMillis(100);
+    /** The time between ticks while a request is open or the loop has recently lagged. */
+    static final Duration PERIOD = Duration.ofMillis(100);
+
+    /** The time between ticks otherwise. Other timers fire on multiples of it where they can, and so share the monitor's wake-up. */
+    public static final Duration REST_PERIOD = Duration.ofMillis(500);
 
     private static final Object REGISTRY_LOCK = new Object();
 
@@ -31,7 +32,7 @@ public final class LoopMonitor implements Shareable {
 
     private final AgentClock clock;
     private final Context timerContext;
-    private final PollLoop ticks;
+    private final LoopTicks ticks;
     private final AtomicLong lagNanos = new AtomicLong();
     private final PauseDetector detector = new PauseDetector(PERIOD);
     private final List<Subscription> subscriptions = new CopyOnWriteArrayList<>();
@@ -40,7 +41,7 @@ public final class LoopMonitor implements Shareable {
         this.clock = clock;
         // The timer must outlive the verticle that subscribed first.
         timerContext = VertxInternals.withoutDeployment(context);
-        ticks = new PollLoop(timers, clock, PERIOD, this::tick);
+        ticks = new LoopTicks(timers, clock, new TickListener());
     }
 
     /** Passes each pause and clock jump of the context's event loop to the listener, on that context. */
@@ -49,13 +50,22 @@ public final class LoopMonitor implements Shareable {
         return subscribe(context, timers, clock, listener, late -> {});
     }
 
-    /** Supplies the total time for which the context's event loop has been behind, in nanoseconds. It stays 0 while nothing monitors that loop. */
-    public static LongSupplier totalLag(Context context, AgentClock clock) {
+    /** The lag of the context's event loop. It stays 0 while nothing monitors that loop. */
+    public static LagMeter lagOf(Context context, AgentClock clock) {
         LocalMap<Key, LoopMonitor> monitors = monitors(context);
         Key key = keyOf(context, clock);
-        return () -> {
-            LoopMonitor monitor = monitors.get(key);
-            return monitor == null ? 0 : monitor.lagNanos.get();
+        return new LagMeter() {
+            @Override
+            public long totalNanos() {
+                LoopMonitor monitor = monitors.get(key);
+                return monitor == null ? 0 : monitor.lagNanos.get();
+            }
+
+            @Override
+            public Runnable openRequest() {
+                LoopMonitor monitor = monitors.get(key);
+                return monitor == null ? () -> {} : monitor.openRequest();
+            }
         };
     }
 
@@ -70,7 +80,7 @@ public final class LoopMonitor implements Shareable {
             LoopMonitor monitor = monitors(context)
                     .computeIfAbsent(keyOf(context, clock), key -> new LoopMonitor(context, timers, clock));
             if (monitor.subscriptions.isEmpty()) {
-                monitor.timerContext.runOnContext(unused -> monitor.ticks.start(Duration.ZERO, PERIOD));
+                monitor.timerContext.runOnContext(unused -> monitor.ticks.start());
             }
             Subscription subscription = monitor.new Subscription(context, doubts, lag);
             monitor.subscriptions.add(subscription);
@@ -86,10 +96,9 @@ public final class LoopMonitor implements Shareable {
         return new Key(VertxInternals.eventLoop(context), clock);
     }
 
-    private Future<?> tick(PollLoop.Tick tick) {
-        lagNanos.addAndGet(tick.late().toNanos());
-        subscriptions.forEach(subscription -> subscription.lag.accept(tick.late()));
-        return Future.succeededFuture(observe());
+    private Runnable openRequest() {
+        VertxInternals.emit(timerContext, ticks, LoopTicks::requestOpened);
+        return () -> VertxInternals.emit(timerContext, ticks, LoopTicks::requestClosed);
     }
 
     private Instant observe() {
@@ -104,6 +113,27 @@ public final class LoopMonitor implements Shareable {
                     subscription -> VertxInternals.emit(subscription.context, doubt, subscription.doubts::accept));
         }
         return wall;
+    }
+
+    private final class TickListener implements LoopTicks.Listener {
+
+        @Override
+        public void onScheduled(long dueNanos) {
+            synchronized (detector) {
+                detector.expectAt(dueNanos);
+            }
+        }
+
+        @Override
+        public void onTick(Duration late) {
+            lagNanos.addAndGet(late.toNanos());
+            var unused = observe();
+        }
+
+        @Override
+        public void onSample(Duration late) {
+            subscriptions.forEach(subscription -> subscription.lag.accept(late));
+        }
     }
 
     /** Keeps the monitor running until it is closed. */

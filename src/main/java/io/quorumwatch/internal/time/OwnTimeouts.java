@@ -1,7 +1,6 @@
 package io.quorumwatch.internal.time;
 
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 
 /**
  * Decides whether a timeout of one member's scrapes, or of one of its checks, was the agent's fault. Such a request counts as not made. Used
@@ -13,25 +12,33 @@ public final class OwnTimeouts {
     public static final int MAX_IN_A_ROW = 3;
 
     private final AgentClock clock;
-    private final LongSupplier lagNanos;
+    private final LagMeter lag;
+    private Runnable closeRequest = () -> {};
     private long startedNanos;
     private long lagAtStartNanos;
     private int excusedInARow;
 
-    /** {@code lagNanos} is the total time for which the event loop has been behind; see {@link LoopMonitor#totalLag}. */
-    public OwnTimeouts(AgentClock clock, LongSupplier lagNanos) {
+    public OwnTimeouts(AgentClock clock, LagMeter lag) {
         this.clock = clock;
-        this.lagNanos = lagNanos;
+        this.lag = lag;
     }
 
     /** Call when a request's deadline starts. */
     public void onStart() {
         startedNanos = clock.nanos();
-        lagAtStartNanos = lagNanos.getAsLong();
+        lagAtStartNanos = lag.totalNanos();
+        onEnd();
+        closeRequest = lag.openRequest();
+    }
+
+    /** Call when the request has ended, in whatever way. Idempotent. */
+    public void onEnd() {
+        closeRequest.run();
+        closeRequest = () -> {};
     }
 
     /**
-     * Call when the request has ended. Returns whether it timed out, and the agent's own lag took more than half of its time.
+     * Call with the result of the request. Returns whether it timed out, and the agent's own lag took more than half of its time.
      *
      * @param mustCount whether this timeout counts whatever the lag, because other evidence agrees or a caller depends on it
      */
@@ -40,7 +47,7 @@ public final class OwnTimeouts {
             excusedInARow = 0;
             return false;
         }
-        boolean lagged = 2 * (lagNanos.getAsLong() - lagAtStartNanos) > clock.nanos() - startedNanos;
+        boolean lagged = 2 * (lag.totalNanos() - lagAtStartNanos) > clock.nanos() - startedNanos;
         if (!lagged || excusedInARow >= MAX_IN_A_ROW || mustCount.getAsBoolean()) {
             return false;
         }

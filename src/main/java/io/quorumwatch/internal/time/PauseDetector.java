@@ -37,6 +37,7 @@ public final class PauseDetector {
     private final long periodNanos;
     private @Nullable Instant lastWall;
     private long lastNanos;
+    private long expectedAfterNanos;
     private boolean doubted;
     private long lastDoubtNanos;
     private long pagesAfterNanos;
@@ -46,11 +47,19 @@ public final class PauseDetector {
      */
     public PauseDetector(Duration period) {
         this.periodNanos = period.toNanos();
+        expectedAfterNanos = periodNanos;
     }
 
     /** Until when the agent counts as recently paused. In a series of pauses, it pages again before that. */
     public static Instant calmAt(AgentDoubt doubt) {
         return doubt.at().plus(CALM);
+    }
+
+    /** The next observation is not due before this time, so to sleep until then is no pause. */
+    void expectAt(long dueNanos) {
+        if (lastWall != null) {
+            expectedAfterNanos = Math.max(periodNanos, dueNanos - lastNanos);
+        }
     }
 
     /** Takes both clocks, read together; returns the doubt that arises from them, or null when nothing is wrong. */
@@ -60,12 +69,13 @@ public final class PauseDetector {
         if (previousWall != null && passed < periodNanos && !apart(previousWall, wall, passed)) {
             return null;
         }
+        Duration stalled = Duration.ofNanos(passed - expectedAfterNanos);
+        expectedAfterNanos = Math.max(periodNanos, expectedAfterNanos - passed);
         lastWall = wall;
         lastNanos = nanos;
         if (previousWall == null) {
             return null;
         }
-        Duration stalled = Duration.ofNanos(passed - periodNanos);
         if (wall.isBefore(previousWall) || apart(previousWall, wall, passed)) {
             Duration divergence =
                     Duration.between(previousWall, wall).minusNanos(passed).abs();

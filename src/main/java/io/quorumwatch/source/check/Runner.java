@@ -4,6 +4,7 @@ import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.Deadline;
+import io.quorumwatch.internal.time.LagMeter;
 import io.quorumwatch.internal.time.OwnTimeouts;
 import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
@@ -14,7 +15,6 @@ import java.time.Instant;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,14 +39,14 @@ public final class Runner {
      * How an agent makes its requests.
      *
      * @param timeout applies to each response of a run
-     * @param lagNanos see {@link OwnTimeouts}
+     * @param lag see {@link OwnTimeouts}
      */
     public record Settings(
             Timers timers,
             AgentClock clock,
             Duration timeout,
             BooleanSupplier overloaded,
-            LongSupplier lagNanos,
+            LagMeter lag,
             HandshakeTurns handshakes) {
 
         /** For a caller that neither measures its lag nor bounds its handshakes. */
@@ -55,16 +55,16 @@ public final class Runner {
         }
 
         public Settings withTimeout(Duration other) {
-            return new Settings(timers, clock, other, overloaded, lagNanos, handshakes);
+            return new Settings(timers, clock, other, overloaded, lag, handshakes);
         }
 
-        public Settings withLoad(LongSupplier lag, HandshakeTurns turns) {
-            return new Settings(timers, clock, timeout, overloaded, lag, turns);
+        public Settings withLoad(LagMeter meter, HandshakeTurns turns) {
+            return new Settings(timers, clock, timeout, overloaded, meter, turns);
         }
 
         /** Only a connection with TLS waits for a turn. */
         public Settings forEndpoint(Endpoint endpoint) {
-            return endpoint.tls() ? this : withLoad(lagNanos, HandshakeTurns.UNLIMITED);
+            return endpoint.tls() ? this : withLoad(lag, HandshakeTurns.UNLIMITED);
         }
     }
 
@@ -95,7 +95,7 @@ public final class Runner {
         Deadline.Grace grace = new Deadline.Grace(MAX_LAG, Duration.ofSeconds(1), settings.overloaded());
         timer = new Deadline(settings.timers(), settings.clock(), grace, this::onTimer);
         requestedStart = new Alarm(settings.timers(), settings.clock(), this::start);
-        ownTimeouts = new OwnTimeouts(settings.clock(), settings.lagNanos());
+        ownTimeouts = new OwnTimeouts(settings.clock(), settings.lag());
         startedNanos = settings.clock().nanos() - MIN_SPACING.toNanos();
     }
 
@@ -202,6 +202,7 @@ public final class Runner {
         ownTimeouts.onStart();
         timer.setIn(settings.timeout());
         var unused = task.apply(run).onComplete(delay -> {
+            ownTimeouts.onEnd();
             endTurn();
             running = null;
             scheduleNext(delay.succeeded() ? delay.result() : RETRY_DELAY);

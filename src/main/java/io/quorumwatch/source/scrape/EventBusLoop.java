@@ -56,6 +56,7 @@ final class EventBusLoop implements MemberLoop {
         if (running.isComplete() && !stopped) {
             ownTimeouts.onStart();
             running = fetcher.fetch(extra)
+                    .andThen(ended -> ownTimeouts.onEnd())
                     .<Void>map(fetched -> {
                         if (!stopped && !shared.isOwnTimeout(fetched.scrape(), ownTimeouts)) {
                             latest = shared.publish(fetched.scrape(), fetched);

@@ -53,7 +53,7 @@ final class ScrapeLoop implements MemberLoop {
             Predicate<String> lostByPeers) {
 
         OwnTimeouts ownTimeouts() {
-            return new OwnTimeouts(requests.clock(), requests.lagNanos());
+            return new OwnTimeouts(requests.clock(), requests.lag());
         }
 
         /** Whether the scrape counts as not made, so that it is not published. */
@@ -160,7 +160,7 @@ final class ScrapeLoop implements MemberLoop {
         ProbeResult probe = fetcher.memberClock().review(prober.latest());
         scraping = true;
         ownTimeouts.onStart();
-        return fetcher.fetch(extra).andThen(ended -> scraping = false).map(fetched -> {
+        return fetcher.fetch(extra).andThen(ended -> onFetched()).map(fetched -> {
             if (!stopped && !shared.isOwnTimeout(fetched.scrape(), ownTimeouts)) {
                 Look scrape =
                         shared.filter().apply(fetched.scrape().withProbe(probe).withChecks(latestChecks()));
@@ -168,6 +168,11 @@ final class ScrapeLoop implements MemberLoop {
             }
             return null;
         });
+    }
+
+    private void onFetched() {
+        scraping = false;
+        ownTimeouts.onEnd();
     }
 
     private List<ClientCheck> latestChecks() {

@@ -53,7 +53,7 @@ final class ScrapeSchedule {
     /** The settings of the cluster's requests. A paced start keeps the agent busy, so it counts as overload. */
     Runner.Settings requests(Context context) {
         return new Runner.Settings(
-                timers, clock, Checker.TIMEOUT, this::isOverloaded, LoopMonitor.totalLag(context, clock), handshakes);
+                timers, clock, Checker.TIMEOUT, this::isOverloaded, LoopMonitor.lagOf(context, clock), handshakes);
     }
 
     boolean isOverloaded() {

@@ -209,7 +209,7 @@ public abstract class ConcernWatcher extends VerticleBase {
             String concern =
                     clusters.values().iterator().next().judge().concern().word();
             heartbeats = new PollLoop(Timers.of(vertx), clock, ConcernJudge.HEARTBEAT, tick -> heartbeat());
-            heartbeats.start(PollLoop.phaseOf(concern, ConcernJudge.HEARTBEAT), LoopMonitor.PERIOD);
+            heartbeats.start(PollLoop.phaseOf(concern, ConcernJudge.HEARTBEAT), LoopMonitor.REST_PERIOD);
         } else if (pauses != null && heartbeats != null && clusters.isEmpty()) {
             pauses.close();
             pauses = null;

@@ -63,7 +63,7 @@ class LoopMonitorVertxTest {
     }
 
     @Test
-    void subscribersShareTenTicksASecondUntilTheLastOneLeaves() throws Exception {
+    void subscribersShareOneTimerUntilTheLastOneLeaves() throws Exception {
         LoopLag lag = new LoopLag(1);
         List<AgentDoubt> doubts = new ArrayList<>();
         Context context = deploy();
@@ -71,7 +71,7 @@ class LoopMonitorVertxTest {
         var watcher = LoopMonitor.onDoubt(deploy(), time, time, doubts::add);
         assertThat(on(context, time::timers)).isOne();
 
-        time.advance(Duration.ofSeconds(1));
+        time.advance(Duration.ofSeconds(3));
         assertThat(lag.news()).isNotEmpty();
         time.advance(Duration.ofSeconds(30));
         assertThat(lag.news()).hasSize(300);
@@ -98,7 +98,7 @@ class LoopMonitorVertxTest {
         });
 
         assertThat(await(paused.future()).lostMillis())
-                .isEqualTo(PAUSE.minus(LoopMonitor.PERIOD).toMillis());
+                .isBetween(PAUSE.minus(LoopMonitor.REST_PERIOD).toMillis(), PAUSE.toMillis());
     }
 
     @Test

@@ -89,6 +89,19 @@ class PauseDetectorTest {
     }
 
     @Test
+    void aPlannedSleepIsNoPartOfAPause() {
+        assertThat(observe()).isNull();
+        detector.expectAt(time.nanos() + Duration.ofMillis(500).toNanos());
+        assertThat(observeAfter(Duration.ofMillis(200))).isNull();
+        assertThat(observeAfter(Duration.ofMillis(2299))).isNull();
+
+        detector.expectAt(time.nanos() + Duration.ofMillis(500).toNanos());
+        assertThat(observeAfter(Duration.ofMillis(2500)))
+                .extracting(AgentDoubt::lostMillis)
+                .isEqualTo(2000L);
+    }
+
+    @Test
     void bearsAStallThatIsShorter() {
         assertThat(observe()).isNull();
         assertThat(observeAfter(PERIOD.plusMillis(1999))).isNull();
