@@ -219,7 +219,7 @@ class RegisteredWatchersVertxTest {
     }
 
     @Test
-    void aWatcherThatThrowsHangsOrIsUndeployedIsUnknownAndReported(Vertx vertx) {
+    void aWatcherThatThrowsOrHangsIsReportedAndAnUndeployedOneIsOnlyUnknown(Vertx vertx) {
         CountDownLatch release = new CountDownLatch(1);
         AtomicInteger blockedCalls = new AtomicInteger();
         Duration timeout = Duration.ofMillis(100);
@@ -244,9 +244,10 @@ class RegisteredWatchersVertxTest {
             awaitComponent(agent, "kv/reads-stale", READY, null);
             vertx.undeploy(verticle).await();
 
-            for (String name : List.of("throws", "hangs", "blocks", "reads-stale")) {
+            for (String name : List.of("throws", "hangs", "blocks")) {
                 awaitComponent(agent, "kv/" + name, AFFECTED, "rule-failed");
             }
+            awaitComponent(agent, "kv/reads-stale", AFFECTED, "undetermined");
             awaitComponent(agent, "kv/undecided", AFFECTED, "undetermined");
             awaitComponent(agent, "kv/works", READY, null);
             await(() -> assertThat(agent.health()
@@ -258,9 +259,8 @@ class RegisteredWatchersVertxTest {
                     .contains(
                             "the watcher throws failed with java.lang.IllegalStateException for kv",
                             "the watcher hangs timed out after 100ms",
-                            "the watcher blocks timed out",
-                            "the watcher reads-stale was undeployed")
-                    .doesNotContain("undecided", "secret"));
+                            "the watcher blocks timed out")
+                    .doesNotContain("reads-stale", "undecided", "secret"));
             host.awaitMessage("the watcher hangs, which timed out after 100ms for kv");
             assertThat(blockedCalls).hasValue(1);
         } finally {

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param service whether clients can use it. It can be {@code UNKNOWN} during an election, while the status stays healthy
  * @param status the status of {@code /health/CLUSTER}; {@code NOT_READY} while no agent responds
  * @param reason a key that says why the service is not {@code SERVING}, such as {@code no-leader} or {@link #NO_AGENT}; otherwise null
- * @param incident its open incident, or null. While no agent responds, it is the last one known. If the incident has not yet followed a
- *     change of the service, its summary states only that service
+ * @param incident its open incident, or null. While no agent responds, it is the last one known. It always has a summary, which states
+ *     only the service while the incident has not yet followed a change of it
  */
 public record ClusterReport(
         String watched,
@@ -41,10 +41,13 @@ public record ClusterReport(
                 .consistent();
     }
 
-    /** Health changes a moment before the incident is evaluated again, and a summary begins with the service as it was then. */
+    /**
+     * Health changes a moment before the incident is evaluated again, and a summary begins with the service as it was then. A restored
+     * incident has none until then.
+     */
     ClusterReport consistent() {
         Impact impact = incident == null ? null : incident.impact();
-        if (incident == null || impact == null || impact.service() == service) {
+        if (incident == null || (incident.summary() != null && (impact == null || impact.service() == service))) {
             return this;
         }
         String summary = watched

@@ -89,7 +89,12 @@ public final class ClusterSubscription {
         return new ClusterSubscription(vertx, cluster, false, (report, members) -> handler.handle(report)).started();
     }
 
-    /** Like {@link #open}, with the leader and each member's state. The handler also runs when only they change. */
+    /** Starts to follow the cluster of this name, for a caller that only reads {@link #latest}. */
+    public static ClusterSubscription open(Vertx vertx, String cluster) {
+        return open(vertx, cluster, report -> {});
+    }
+
+    /** Like {@link #open(Vertx, String, Handler)}, with the leader and each member's state. The handler also runs when only they change. */
     @CanIgnoreReturnValue
     public static ClusterSubscription openWithMembers(
             Vertx vertx, String cluster, BiConsumer<ClusterReport, ClusterMembers> handler) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class ReadinessCheckVertxTest {
 
     static HealthChecks readiness(Vertx vertx) {
-        ClusterSubscription kv = ClusterSubscription.open(vertx, "kv", report -> {});
+        ClusterSubscription kv = ClusterSubscription.open(vertx, "kv");
         return HealthChecks.create(vertx).register("kv", check -> {
             check.complete(kv.latest().status().healthy() ? Status.OK() : Status.KO());
         });

@@ -13,6 +13,10 @@ record Result(boolean holds, @Nullable UnknownReason unknown, Map<String, Object
 
     static final Result NONE = new Result(false, UnknownReason.NOT_LOOKED_YET, Map.of());
 
+    /** Its verticle has ended, which is no failure and no recovery. */
+    static final Result UNDEPLOYED =
+            new Result(false, UnknownReason.UNDETERMINED, Map.of("error", "the watcher was undeployed"));
+
     static Result of(@Nullable Boolean holds, Map<String, Object> evidence) {
         return holds == null
                 ? new Result(false, UnknownReason.UNDETERMINED, evidence)

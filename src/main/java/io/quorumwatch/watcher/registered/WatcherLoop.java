@@ -77,7 +77,8 @@ final class WatcherLoop {
             failing = false;
             finish(Result.NONE, IDLE);
         } else if (registration.isUndeployed()) {
-            fail("was undeployed", null);
+            failing = false;
+            finish(Result.UNDEPLOYED, IDLE);
         } else if (executing) {
             timedOut();
         } else {
@@ -88,7 +89,7 @@ final class WatcherLoop {
 
     /** An undeployment takes effect at once, however long the interval is. */
     void checkDeployment() {
-        if (registration.isUndeployed() && !failing) {
+        if (registration.isUndeployed() && !registration.result().equals(Result.UNDEPLOYED)) {
             run();
         }
     }
@@ -144,7 +145,7 @@ final class WatcherLoop {
         fail("timed out after " + DurationText.format(registration.declaration().timeout()), null);
     }
 
-    /** One failure is only logged: a lost request or a redeployment is not worth a notification. */
+    /** One failure is only logged: a lost request is not worth a notification. */
     private void fail(String error, @Nullable Throwable cause) {
         if (failing) {
             barrier.report("the watcher " + registration.key(), error, cause);
