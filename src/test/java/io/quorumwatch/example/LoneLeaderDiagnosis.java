@@ -10,7 +10,7 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import java.time.Instant;
 import java.util.List;
 
-/** A member that leads without any peer was probably started as a cluster of its own. The profile declares the cause {@code started-alone}. */
+/** A member that leads without any peer runs as a cluster of its own. The profile declares the cause {@code started-alone}. */
 public final class LoneLeaderDiagnosis implements Diagnosis {
 
     private static final String CAUSE = "started-alone";
@@ -19,7 +19,7 @@ public final class LoneLeaderDiagnosis implements Diagnosis {
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         return file.committee().stream()
                 .filter(MemberCase::answers)
-                .map(member -> Hypothesis.likely(
+                .map(member -> Hypothesis.proven(
                         CAUSE, member.name(), List.of(leadsAlone(member)), () -> Step.of(CAUSE, member)))
                 .toList();
     }

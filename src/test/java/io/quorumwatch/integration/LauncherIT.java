@@ -2,6 +2,7 @@ package io.quorumwatch.integration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.Quorumwatch;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import java.io.File;
@@ -75,6 +76,13 @@ class LauncherIT {
 
         assertThat(command).endsWith(arguments);
         assertThat(command.contains("-XX:+UseSerialGC")).isEqualTo(small);
+    }
+
+    @Test
+    void aClassPathFollowsTheJar() throws Exception {
+        assertThat(launch("check", Map.of("QUORUMWATCH_CLASSPATH", "mine:lib/*")))
+                .endsWith("/lib/quorumwatch.jar:mine:lib/* " + Quorumwatch.class.getName() + " check")
+                .doesNotContain("-jar");
     }
 
     @Test

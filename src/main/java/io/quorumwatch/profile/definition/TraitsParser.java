@@ -2,6 +2,7 @@ package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ProfileClasses;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.Terminology;
 import io.quorumwatch.catalogue.Topology;
@@ -82,7 +83,7 @@ final class TraitsParser {
     }
 
     private static String rulesClass(ProfileNode name) {
-        if (!JavaRules.isRulesClass(name.text())) {
+        if (!JavaRules.isRulesClass(ProfileClasses.load(name))) {
             throw name.invalid(
                     "a public class that implements Rules and has a public constructor that takes a WatchPlan");
         }

@@ -12,14 +12,14 @@ public final class JavaRules {
 
     private JavaRules() {}
 
-    /** Whether the name is valid under {@code java-rules}. The class is not initialized. */
-    public static boolean isRulesClass(String name) {
+    /** Whether the class is valid under {@code java-rules}. It is not initialized. */
+    public static boolean isRulesClass(Class<?> type) {
         try {
-            Class<?> type = constructor(name).getDeclaringClass();
+            var unused = type.getConstructor(WatchPlan.class);
             return (Rules.class.isAssignableFrom(type) || ConcernRule.class.isAssignableFrom(type))
                     && Modifier.isPublic(type.getModifiers())
                     && !Modifier.isAbstract(type.getModifiers());
-        } catch (ReflectiveOperationException | LinkageError e) {
+        } catch (NoSuchMethodException e) {
             return false;
         }
     }
