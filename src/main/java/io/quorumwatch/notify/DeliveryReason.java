@@ -22,6 +22,7 @@ public enum DeliveryReason implements Reason {
     AGENT_OVERLOADED(Use.HOLDS, "The cluster is unseen only because the agent is short of CPU."),
     RESOLUTION_FIRST(Use.HOLDS, "A long-lasting warning waits until the end of a fault has been sent."),
     NO_FAULT(Use.HOLDS, "The cluster shows no fault now, so a first warning waits until it does."),
+    OTHER_AUDIENCE(Use.HOLDS, "The receiver has the same news in the alert of another audience."),
     SETTLING(
             Use.HOLDS,
             "During a page, a member's stop or a doubt about the outage must last 10 s, because a restart or a failover looks the same."),

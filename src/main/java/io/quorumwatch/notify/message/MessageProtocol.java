@@ -9,6 +9,7 @@ import io.quorumwatch.notify.AlertRules;
 import io.quorumwatch.notify.AttemptHistory.FailurePeriod;
 import io.quorumwatch.notify.Channel;
 import io.quorumwatch.notify.Delivery;
+import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.MissedAlerts;
 import io.quorumwatch.notify.Outages;
 import io.quorumwatch.notify.Outbox;
@@ -19,6 +20,8 @@ import io.quorumwatch.notify.SequentialProtocol;
 import io.quorumwatch.notify.Statement;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Chat, mail and webhooks get each piece of news once. People can also get reminders, and one note for the alerts that they have missed. */
@@ -28,6 +31,9 @@ final class MessageProtocol extends SequentialProtocol {
     private final boolean forPeople;
     private final MissedAlerts missed = new MissedAlerts();
     private final NewsHolds holds = new NewsHolds();
+
+    /** The alerts that wait because another audience's alert says the same. */
+    private final Set<Delivery> repeats = new HashSet<>();
 
     MessageProtocol(Outbox outbox) {
         super(outbox);
@@ -48,6 +54,10 @@ final class MessageProtocol extends SequentialProtocol {
 
     @Override
     public void apply(Delivery delivery, Alert next) {
+        if (next.resolved() && isUnsentRepeat(delivery) && !receipts.announced(next)) {
+            table.remove(delivery);
+            return;
+        }
         if (isWorthItsResolution(next)) {
             delivery.reportEnd();
         }
@@ -69,8 +79,26 @@ final class MessageProtocol extends SequentialProtocol {
         }
     }
 
+    /** A first message can have been due, and waiting for the outage's page, before the other alert was sent. */
+    @Override
+    protected boolean hasMessage(Delivery delivery) {
+        return delivery.isPending() && !isUnsentRepeat(delivery);
+    }
+
+    private boolean isUnsentRepeat(Delivery delivery) {
+        return repeats.contains(delivery) && !delivery.isOpened() && !delivery.mayBeOpen();
+    }
+
     private boolean isHeld(Delivery delivery) {
-        Reason hold = forPeople && !receiver.config().allChanges() ? holds.holdOf(delivery, shared.nanos()) : null;
+        Reason hold = null;
+        repeats.remove(delivery);
+        if (forPeople && !receiver.config().allChanges()) {
+            hold = holds.holdOf(delivery, shared.nanos());
+            if (SharedAudiences.isRepeat(delivery, table.of(delivery.alert().alias()))) {
+                repeats.add(delivery);
+                hold = DeliveryReason.OTHER_AUDIENCE;
+            }
+        }
         delivery.holdNews(hold);
         return hold != null;
     }
@@ -120,6 +148,7 @@ final class MessageProtocol extends SequentialProtocol {
     @Override
     protected void reviseAlerts() {
         holds.retain(table::contains);
+        repeats.removeIf(each -> !table.contains(each));
         for (Delivery each : table.all()) {
             if (isHeld(each)) {
                 continue;
