@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Creates records with defaults for the components that most tests do not care about. */
@@ -132,7 +133,7 @@ public final class Records {
 
     public static LineRule lineRule(
             EventKind kind, LineRule.By by, String words, @Nullable String target, List<String> notTargets) {
-        return new LineRule(kind, by, words, target, notTargets, kind.word(), List.of());
+        return new LineRule(kind, by, words, target, notTargets, kind.word(), List.of(), Set.of());
     }
 
     public static MemberConfig.LogSource logSource(String kind, Map<String, String> settings) {

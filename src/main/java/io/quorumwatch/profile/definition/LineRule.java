@@ -3,6 +3,7 @@ package io.quorumwatch.profile.definition;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.Word;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param notTargets how the target must not begin
  * @param name the name of the event, see {@link io.quorumwatch.bus.LogEvent#name()}
  * @param levels the log levels that match, in upper case; empty for any
+ * @param notRoles the roles of the members in whose logs the words mean something else
  */
 public record LineRule(
         EventKind kind,
@@ -23,7 +25,8 @@ public record LineRule(
         @Nullable String target,
         List<String> notTargets,
         String name,
-        List<String> levels) {
+        List<String> levels,
+        Set<String> notRoles) {
 
     /** Messages and fields are looked up by so many first characters. */
     public static final int SHORTEST = 4;
@@ -43,5 +46,6 @@ public record LineRule(
     public LineRule {
         notTargets = List.copyOf(notTargets);
         levels = List.copyOf(levels);
+        notRoles = Set.copyOf(notRoles);
     }
 }

@@ -5,9 +5,11 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What a profile knows of logs.
@@ -30,6 +32,8 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields, L
     /** The field that carries another member, or, in {@link EventKind#NODE_UP}, the member itself. */
     public static final String PEER = "peer";
 
+    private static final String AUXILIARY = "auxiliary";
+
     public LogRules {
         lines = List.copyOf(lines);
         fields = Map.copyOf(fields);
@@ -45,7 +49,7 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields, L
             if (kind == EventKind.LOG_FOLLOWED || kind == EventKind.LOG_LOST) {
                 throw patterns.invalid("reserved name", "a different name for the event");
             }
-            patterns.nonEmpty().items().forEach(pattern -> lines.add(rule(name, pattern)));
+            patterns.nonEmpty().items().forEach(pattern -> lines.add(rule(name, pattern, layers.last("roles"))));
         });
         Map<String, List<String>> fields = new LinkedHashMap<>();
         layers.merged("log-fields")
@@ -67,8 +71,8 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields, L
         return item.text();
     }
 
-    private static LineRule rule(String name, ProfileNode entry) {
-        entry.allowOnly("message", "phrase", "contains", "field", "target", "not-targets", "levels");
+    private static LineRule rule(String name, ProfileNode entry, ProfileNode roles) {
+        entry.allowOnly("message", "phrase", "contains", "field", "target", "not-targets", "levels", "not-roles");
         List<LineRule.By> matchers = Arrays.stream(LineRule.By.values())
                 .filter(by -> entry.has(by.word()))
                 .toList();
@@ -87,7 +91,21 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields, L
                 entry.get("target").optionalText(),
                 entry.get("not-targets").texts(),
                 name,
-                levels(entry.get("levels")));
+                levels(entry.get("levels")),
+                excludedRoles(entry.get("not-roles"), roles));
+    }
+
+    /** An inherited pattern cannot know the names of the roles, so {@code auxiliary} stands for all such roles. */
+    private static Set<String> excludedRoles(ProfileNode list, ProfileNode roles) {
+        Set<String> excluded = new HashSet<>();
+        for (ProfileNode role : list.items()) {
+            if (role.text().equals(AUXILIARY)) {
+                excluded.addAll(roles.get(AUXILIARY).texts());
+            } else {
+                excluded.add(role.oneOf(Set.copyOf(roles.get("all").texts()), "role"));
+            }
+        }
+        return excluded;
     }
 
     private static List<String> levels(ProfileNode node) {

@@ -36,7 +36,7 @@ public final class LogReader implements EventReader {
     private static final int ENOUGH_LINES = 20;
 
     private final LogRules rules;
-    private final LineClassifier classifier;
+    private final Map<String, LineClassifier> classifiersByRole = new HashMap<>();
     private final String watched;
     private final Predicate<String> anothersInstance;
     private OwnInstance instance;
@@ -55,7 +55,6 @@ public final class LogReader implements EventReader {
      */
     public LogReader(LogRules rules, ClusterConfig cluster, Predicate<String> anothersInstance) {
         this.rules = rules;
-        this.classifier = new LineClassifier(rules.lines());
         this.watched = cluster.name();
         this.anothersInstance = anothersInstance;
         this.instance = new OwnInstance(cluster, anothersInstance, ENOUGH_LINES);
@@ -101,11 +100,11 @@ public final class LogReader implements EventReader {
         LogLine parsed = LineParser.parse(line);
         lines++;
         unstructured += parsed.structured() ? 0 : 1;
-        LineRule rule = classifier.ruleOf(parsed);
         MemberConfig config = members.get(member);
         if (config == null) {
             return null;
         }
+        LineRule rule = ruleOf(parsed, config);
         if (rule == null) {
             return fatalError(config, parsed, readAt);
         }
@@ -138,6 +137,17 @@ public final class LogReader implements EventReader {
                 rule.name());
     }
 
+    private @Nullable LineRule ruleOf(LogLine line, MemberConfig member) {
+        LineClassifier classifier = classifiersByRole.get(member.role());
+        if (classifier == null) {
+            classifier = new LineClassifier(rules.lines().stream()
+                    .filter(rule -> !rule.notRoles().contains(member.role()))
+                    .toList());
+            classifiersByRole.put(member.role(), classifier);
+        }
+        return classifier.ruleOf(line);
+    }
+
     /** Makes followers read each log back to its member's last start. */
     public LogReader readingBack() {
         startMarker = rules.lines().stream()
@@ -160,7 +170,7 @@ public final class LogReader implements EventReader {
         List<LogEvent> events = new ArrayList<>();
         for (String line : earlier) {
             LogLine parsed = LineParser.parse(line);
-            LineRule rule = classifier.ruleOf(parsed);
+            LineRule rule = config == null ? null : ruleOf(parsed, config);
             Instant at = parsed.at();
             if (config != null && rule != null && at != null) {
                 events.add(new LogEvent(

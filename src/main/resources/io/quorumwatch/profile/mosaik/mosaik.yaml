@@ -130,7 +130,8 @@ rules:
     description: The log repeats "rival group leader detected". The rival may be a server that is not monitored.
 
 # The library's own lines. At the usual level only joining, state sync, rivals, missed heartbeats, refusals and lost
-# gossip are written; elections, bonds and tickets need mosaik=debug.
+# gossip are written; elections, bonds and tickets need mosaik=debug. An auxiliary member is not in the committee, so its lines about
+# Raft and bonds are about another group.
 log-fields:
   instance: [instance]
   group: [group]
@@ -144,74 +145,74 @@ log-fields:
   client: [client, client_id]
 
 logs:
-  group-joined: [{message: joining, target: "mosaik::groups"}]
-  group-left: [{message: leaving, target: "mosaik::groups"}]
+  group-joined: [{message: joining, target: "mosaik::groups", not-roles: [auxiliary]}]
+  group-left: [{message: leaving, target: "mosaik::groups", not-roles: [auxiliary]}]
 
-  election-started: [{message: starting new leader elections, target: "mosaik::"}]
-  election-seen: [{message: new leader elections started by, target: "mosaik::"}]
+  election-started: [{message: starting new leader elections, target: "mosaik::", not-roles: [auxiliary]}]
+  election-seen: [{message: new leader elections started by, target: "mosaik::", not-roles: [auxiliary]}]
   vote-received:
-    - {message: vote granted by, target: "mosaik::"}
-    - {message: vote abstained by, target: "mosaik::"}
-    - {message: vote denied by, target: "mosaik::"}
+    - {message: vote granted by, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: vote abstained by, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: vote denied by, target: "mosaik::", not-roles: [auxiliary]}
   vote-cast:
-    - {message: granting vote to candidate, target: "mosaik::"}
-    - {message: abstained from voting, target: "mosaik::"}
-    - {message: denying vote, target: "mosaik::"}
-  vote-unsolicited: [{message: ignoring unsolicited vote, target: "mosaik::"}]
-  election-won: [{message: "quorum reached, becoming leader", target: "mosaik::"}]
-  election-undecided: [{message: quorum not reached, target: "mosaik::"}]
+    - {message: granting vote to candidate, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: abstained from voting, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: denying vote, target: "mosaik::", not-roles: [auxiliary]}
+  vote-unsolicited: [{message: ignoring unsolicited vote, target: "mosaik::", not-roles: [auxiliary]}]
+  election-won: [{message: "quorum reached, becoming leader", target: "mosaik::", not-roles: [auxiliary]}]
+  election-undecided: [{message: quorum not reached, target: "mosaik::", not-roles: [auxiliary]}]
   following:
-    - {message: following, target: "mosaik::groups::raft"}
-    - {message: stepping down and following, target: "mosaik::"}
-  term-changed: [{message: stepping down to follower, target: "mosaik::"}]
-  rival-leader: [{phrase: rival group leader detected}]
-  stale-message: [{message: ignoring stale raft message, target: "mosaik::"}]
-  message-undelivered: [{message: attempted to send raft message to non-bonded peer, target: "mosaik::"}]
-  entries-dropped: [{message: unable to serialize log entries, target: "mosaik::"}]
+    - {message: following, target: "mosaik::groups::raft", not-roles: [auxiliary]}
+    - {message: stepping down and following, target: "mosaik::", not-roles: [auxiliary]}
+  term-changed: [{message: stepping down to follower, target: "mosaik::", not-roles: [auxiliary]}]
+  rival-leader: [{phrase: rival group leader detected, not-roles: [auxiliary]}]
+  stale-message: [{message: ignoring stale raft message, target: "mosaik::", not-roles: [auxiliary]}]
+  message-undelivered: [{message: attempted to send raft message to non-bonded peer, target: "mosaik::", not-roles: [auxiliary]}]
+  entries-dropped: [{message: unable to serialize log entries, target: "mosaik::", not-roles: [auxiliary]}]
   # These lines have no message.
   commit-advanced:
-    - {field: committed_ix, target: "mosaik::groups::raft"}
-    - {field: new_entries, target: "mosaik::groups::raft"}
+    - {field: committed_ix, target: "mosaik::groups::raft", not-roles: [auxiliary]}
+    - {field: new_entries, target: "mosaik::groups::raft", not-roles: [auxiliary]}
 
-  bond-formed: [{message: bond established, target: "mosaik::"}]
-  bond-ended: [{message: bond terminated, target: "mosaik::"}]
-  bond-silent: [{message: heartbeat failed, target: "mosaik::"}]
-  peer-left: [{message: voluntarily left the group, target: "mosaik::"}]
-  ticket-expired: [{message: ticket expired, target: "mosaik::"}]
+  bond-formed: [{message: bond established, target: "mosaik::", not-roles: [auxiliary]}]
+  bond-ended: [{message: bond terminated, target: "mosaik::", not-roles: [auxiliary]}]
+  bond-silent: [{message: heartbeat failed, target: "mosaik::", not-roles: [auxiliary]}]
+  peer-left: [{message: voluntarily left the group, target: "mosaik::", not-roles: [auxiliary]}]
+  ticket-expired: [{message: ticket expired, target: "mosaik::", not-roles: [auxiliary]}]
   # The third: a ticket was removed, or replaced by one that is refused for whatever reason. Only the line above tells of an expiry.
   peer-refused:
-    - {message: "rejecting bond: unauthorized", target: "mosaik::"}
-    - {message: "bonding failed: unauthorized", target: "mosaik::"}
-    - {message: peer no longer authorized, target: "mosaik::"}
-    - {contains: unauthorized, levels: [WARN, ERROR], not-targets: ["mosaik::", "iroh"]}
+    - {message: "rejecting bond: unauthorized", target: "mosaik::", not-roles: [auxiliary]}
+    - {message: "bonding failed: unauthorized", target: "mosaik::", not-roles: [auxiliary]}
+    - {message: peer no longer authorized, target: "mosaik::", not-roles: [auxiliary]}
+    - {contains: unauthorized, levels: [WARN, ERROR], not-targets: ["mosaik::", "iroh"], not-roles: [auxiliary]}
   refused-by-peer: [{phrase: "remote peer rejected: unauthorized"}]
-  secret-refused: [{message: remote peer provided invalid group secret proof, target: "mosaik::"}]
+  secret-refused: [{message: remote peer provided invalid group secret proof, target: "mosaik::", not-roles: [auxiliary]}]
   # After peer-refused, whose lines begin like it.
-  bond-failed: [{message: bonding failed, target: "mosaik::"}]
-  handshake-timeout: [{message: handshake timeout, target: "mosaik::"}]
+  bond-failed: [{message: bonding failed, target: "mosaik::", not-roles: [auxiliary]}]
+  handshake-timeout: [{message: handshake timeout, target: "mosaik::", not-roles: [auxiliary]}]
   # Just these words, and the error in a field.
   link-error:
-    - {message: recv, target: "mosaik::groups::bond"}
-    - {message: send, target: "mosaik::groups::bond"}
+    - {message: recv, target: "mosaik::groups::bond", not-roles: [auxiliary]}
+    - {message: send, target: "mosaik::groups::bond", not-roles: [auxiliary]}
   peer-unlisted: [{message: peer entry not found in catalog, target: "mosaik::"}]
 
-  catch-up-started: [{message: starting state sync, target: "mosaik::"}]
-  catch-up-finished: [{message: state sync complete, target: "mosaik::"}]
+  catch-up-started: [{message: starting state sync, target: "mosaik::", not-roles: [auxiliary]}]
+  catch-up-finished: [{message: state sync complete, target: "mosaik::", not-roles: [auxiliary]}]
   snapshot-chosen:
-    - {message: selected snapshot anchor, target: "mosaik::"}
-    - {message: upgrading snapshot anchor, target: "mosaik::"}
+    - {message: selected snapshot anchor, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: upgrading snapshot anchor, target: "mosaik::", not-roles: [auxiliary]}
   snapshot-progress:
-    - {message: snapshot available, target: "mosaik::"}
-    - {message: syncing snapshot, target: "mosaik::"}
-    - {message: snapshot sync completed, target: "mosaik::"}
-    - {message: retrying snapshot request, target: "mosaik::"}
+    - {message: snapshot available, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: syncing snapshot, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: snapshot sync completed, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: retrying snapshot request, target: "mosaik::", not-roles: [auxiliary]}
   snapshot-trouble:
-    - {message: snapshot fetch request timed out, target: "mosaik::"}
-    - {message: snapshot range out of bounds, target: "mosaik::"}
+    - {message: snapshot fetch request timed out, target: "mosaik::", not-roles: [auxiliary]}
+    - {message: snapshot range out of bounds, target: "mosaik::", not-roles: [auxiliary]}
   replay-progress:
-    - {message: syncing state, target: "mosaik::groups::replay"}
-    - {message: synced, target: "mosaik::groups::replay"}
-  replay-trouble: [{message: fetch request timed out, target: "mosaik::groups::replay"}]
+    - {message: syncing state, target: "mosaik::groups::replay", not-roles: [auxiliary]}
+    - {message: synced, target: "mosaik::groups::replay", not-roles: [auxiliary]}
+  replay-trouble: [{message: fetch request timed out, target: "mosaik::groups::replay", not-roles: [auxiliary]}]
 
   bootstrap-failed: [{phrase: Could not bootstrap the routing table}]
   dht-failed: [{message: failed to initialize DHT bootstrap, target: "mosaik::"}]

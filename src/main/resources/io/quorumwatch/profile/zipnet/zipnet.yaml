@@ -175,29 +175,46 @@ restart-advice:
   warn:
     - {roles: [committee, aggregator], outage: true, message: "Rounds stop while {member} is down."}
 
-# The phrases of zipnet's operator documentation. The wording around them is not documented.
+# The phrases of zipnet's operator documentation. The wording around them is not documented. A client is an application that embeds
+# zipnet, where a quote can be a price and a revert a transaction. So such words count there only from the libraries' loggers.
 logs:
   node-up:
     - {phrase: "zipnet up:"}
     - {message: joined groups, target: zipnet}
   shutting-down: [{message: shutting down, target: zipnet}]
-  round-opened: [{phrase: opening round}]
-  partial-submitted: [{phrase: submitted partial}]
-  aggregate-submitted: [{contains: SubmitAggregate}]
-  round-finalized: [{phrase: round finalized}]
-  aggregate-forwarded: [{phrase: forwarded aggregate}]
-  client-registered: [{phrase: registering client}]
+  round-opened: [{phrase: opening round, not-roles: [auxiliary]}]
+  partial-submitted: [{phrase: submitted partial, not-roles: [auxiliary]}]
+  aggregate-submitted: [{contains: SubmitAggregate, not-roles: [auxiliary]}]
+  round-finalized: [{phrase: round finalized, not-roles: [auxiliary]}]
+  aggregate-forwarded: [{phrase: forwarded aggregate, not-roles: [auxiliary]}]
+  client-registered: [{phrase: registering client, not-roles: [auxiliary]}]
   envelope-sealed: [{phrase: sealed envelope}]
   wrong-universe: [{contains: WrongUniverse}]
-  duplicate-client: [{contains: duplicate client}, {contains: duplicate ClientId}, {contains: ClientId already}]
-  quote-expired: [{phrase: expired quote}, {contains: expired quote}, {contains: quote expired}, {contains: quote has expired}]
-  image-refused: [{contains: MR_TD mismatch}, {contains: mr_td mismatch}, {contains: measurement mismatch}]
-  clock-off: [{contains: clock skew}]
+  duplicate-client:
+    - {contains: duplicate client, not-roles: [auxiliary]}
+    - {contains: duplicate client, target: zipnet}
+    - {contains: duplicate ClientId, not-roles: [auxiliary]}
+    - {contains: duplicate ClientId, target: zipnet}
+    - {contains: ClientId already, not-roles: [auxiliary]}
+    - {contains: ClientId already, target: zipnet}
+  quote-expired:
+    - {phrase: expired quote, not-roles: [auxiliary]}
+    - {contains: expired quote, not-roles: [auxiliary]}
+    - {contains: expired quote, target: zipnet}
+    - {contains: expired quote, target: mosaik}
+    - {contains: quote expired, not-roles: [auxiliary]}
+    - {contains: quote expired, target: zipnet}
+    - {contains: quote expired, target: mosaik}
+    - {contains: quote has expired, not-roles: [auxiliary]}
+    - {contains: quote has expired, target: zipnet}
+    - {contains: quote has expired, target: mosaik}
+  image-refused: [{contains: MR_TD mismatch}, {contains: mr_td mismatch}, {contains: measurement mismatch, not-roles: [auxiliary]}]
+  clock-off: [{contains: clock skew, not-roles: [auxiliary]}, {contains: clock skew, target: zipnet}, {contains: clock skew, target: mosaik}]
   # Lines that match no pattern above. The libraries use these words routinely below WARN.
   unknown-commit:
-    - {contains: committed, not-targets: ["mosaik::", "iroh", "mainline", "quinn"]}
-    - {contains: reverted, not-targets: ["mosaik::", "iroh", "mainline", "quinn"]}
-    - {contains: committed, target: "mosaik::", levels: [WARN, ERROR]}
-    - {contains: reverted, target: "mosaik::", levels: [WARN, ERROR]}
+    - {contains: committed, not-targets: ["mosaik::", "iroh", "mainline", "quinn"], not-roles: [auxiliary]}
+    - {contains: reverted, not-targets: ["mosaik::", "iroh", "mainline", "quinn"], not-roles: [auxiliary]}
+    - {contains: committed, target: "mosaik::", levels: [WARN, ERROR], not-roles: [auxiliary]}
+    - {contains: reverted, target: "mosaik::", levels: [WARN, ERROR], not-roles: [auxiliary]}
   # Last, so that a failed registration is classified by its error.
-  registration: [{contains: registration, not-targets: ["mosaik::", "iroh", "mainline", "quinn"]}]
+  registration: [{contains: registration, not-targets: ["mosaik::", "iroh", "mainline", "quinn"], not-roles: [auxiliary]}, {contains: registration, target: zipnet}]

@@ -7,6 +7,7 @@ import io.quorumwatch.profile.definition.LineRule;
 import io.quorumwatch.source.logs.line.LineParser;
 import io.quorumwatch.testing.Records;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,7 +159,8 @@ class LineClassifierTest {
                 null,
                 List.of(),
                 "round-finalized",
-                List.of("INFO"));
+                List.of("INFO"),
+                Set.of());
 
         assertThat(new LineClassifier(List.of(phrase)).ruleOf(LineParser.parse("2026-04-18T21:33:01Z  " + line)))
                 .isEqualTo(matches ? phrase : null);
