@@ -92,5 +92,12 @@ public final class Figures {
      */
     public static final String ONLY_UNSEEN = "only_unseen";
 
+    /**
+     * Present while an error rate is back under its limit, but no attempt has succeeded since the last error.
+     *
+     * @hidden
+     */
+    public static final String AWAITS_SUCCESS = "awaits_success";
+
     private Figures() {}
 }

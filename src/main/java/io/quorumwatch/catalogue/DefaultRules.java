@@ -41,6 +41,6 @@ final class DefaultRules {
     private static ThresholdRule above(RuleValue value, @Nullable Limit limit) {
         ThresholdRule.Comparison comparison =
                 new ThresholdRule.Comparison(value, true, 0, limit == null ? null : limit.key());
-        return new ThresholdRule(comparison, List.of(), Set.of(), false, false);
+        return new ThresholdRule(comparison, List.of(), Set.of(), false, false, null);
     }
 }

@@ -11,10 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param roles the roles of the members that it applies to; empty for all roles
  * @param leaderOnly whether it is evaluated on the leader and reported for the whole cluster
  * @param keepFiring whether it stays active while its member is unreachable or an input is missing
+ * @param success the counter of successes of the operation whose errors it measures; null for any other rule
  * @hidden
  */
 public record ThresholdRule(
-        Comparison comparison, List<Comparison> guards, Set<String> roles, boolean leaderOnly, boolean keepFiring) {
+        Comparison comparison,
+        List<Comparison> guards,
+        Set<String> roles,
+        boolean leaderOnly,
+        boolean keepFiring,
+        RuleValue.@Nullable Current success) {
 
     public ThresholdRule {
         guards = List.copyOf(guards);
@@ -46,6 +52,16 @@ public record ThresholdRule(
 
     public boolean appliesTo(String role) {
         return roles.isEmpty() || roles.contains(role);
+    }
+
+    /** The counter of errors of a rule that has a {@link #success}: that of the first rate in its value. */
+    public RuleValue.Current errors() {
+        return comparison
+                .value()
+                .flatten()
+                .flatMap(value -> value instanceof RuleValue.Rate rate ? Stream.of(rate.of()) : Stream.empty())
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The comparison, then the guards. */

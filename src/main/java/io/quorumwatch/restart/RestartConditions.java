@@ -132,6 +132,8 @@ final class RestartConditions {
         return verdicts.stream()
                 .filter(filter.and(tolerated.negate()))
                 .filter(verdict -> !isOwnWrongUniverse(member, verdict))
+                // Nothing fails now, and the next attempt may need this restart.
+                .filter(verdict -> !verdict.evidence().containsKey(Figures.AWAITS_SUCCESS))
                 // RestartSuccession decides which members such a cluster cannot do without.
                 .filter(verdict -> !(Condition.QUORUM_MARGIN.isOf(verdict)
                         && verdict.evidence().containsKey("limited_by")))

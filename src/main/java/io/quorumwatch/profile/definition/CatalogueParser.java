@@ -133,6 +133,7 @@ final class CatalogueParser {
                 "roles",
                 "scope",
                 "keep-firing",
+                "recovers-with",
                 "wrong-data",
                 "needs");
         var unusedScope = Declarations.WrongDataScope.read(node);

@@ -43,11 +43,17 @@ final class RuleParser {
         }
         boolean leaderOnly = node.has("scope") && node.get("scope").oneOf(Map.of("member", false, "leader", true));
         boolean keepFiring = node.get("keep-firing").flag();
-        List<String> inputs = new ThresholdRule(comparison, guards, roles, leaderOnly, keepFiring).signals();
+        List<String> inputs = new ThresholdRule(comparison, guards, roles, leaderOnly, keepFiring, null).signals();
         Set<String> possible = commonSignals.containsAll(inputs) ? roles : groupRoles;
         Set<String> chosen =
                 node.has("roles") ? ProfileFile.roles(node.get("roles").nonEmpty(), possible) : possible;
-        return new ThresholdRule(comparison, guards, chosen, leaderOnly, keepFiring);
+        ProfileNode success = node.get("recovers-with");
+        if (!success.isAbsent()
+                && (!comparison.above() || comparison.value().flatten().noneMatch(RuleValue.Rate.class::isInstance))) {
+            throw success.invalid("the rule measures no error rate", "a value with a rate, and above");
+        }
+        return new ThresholdRule(
+                comparison, guards, chosen, leaderOnly, keepFiring, success.isAbsent() ? null : signal(success));
     }
 
     RuleValue.Current signal(ProfileNode name) {

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.RuleValue;
+import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.internal.time.Instants;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,7 @@ final class RuleInputs {
     final Map<String, Map<String, String>> lastFields = new HashMap<>();
     private final Map<RuleValue, String> lastLines = new HashMap<>();
     private final Set<ConditionSpec> lastTrue = new HashSet<>();
+    private final Map<ThresholdRule, ErrorEpisode> episodes = new HashMap<>();
     private Signals signals = Signals.NONE;
     private Instant scrapedAt = Instant.MIN;
     private boolean firstScrape;
@@ -56,9 +58,28 @@ final class RuleInputs {
         Instant at = reading.answeredAt();
         rates.forEach((rate, window) -> window.add(at, change(rate.of(), reading)));
         changedAt.replaceAll((unchanged, since) -> change(unchanged.of(), reading) == 0 ? since : at);
+        if (!episodes.isEmpty()) {
+            addAttempts(reading);
+        }
         firstScrape = scrapedAt.equals(Instant.MIN) || reading.restarted();
         signals = reading.signals();
         scrapedAt = at;
+    }
+
+    private void addAttempts(MemberReading reading) {
+        episodes.replaceAll((rule, episode) -> {
+            RuleValue.Current errors = rule.errors();
+            if (reading.restarted() || !reading.signals().has(errors.signal())) {
+                return new ErrorEpisode();
+            }
+            episode.add(change(errors, reading), change(Objects.requireNonNull(rule.success()), reading));
+            return episode;
+        });
+    }
+
+    /** The attempts are followed from the first call for a rule. */
+    ErrorEpisode episodeOf(ThresholdRule rule) {
+        return episodes.computeIfAbsent(rule, same -> new ErrorEpisode());
     }
 
     void add(LogEvent event) {

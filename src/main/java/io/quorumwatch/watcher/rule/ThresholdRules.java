@@ -130,6 +130,10 @@ final class ThresholdRules implements ConcernRule {
         String member = before.subject() != null ? before.subject() : before.text(Figures.LEADER);
         if (condition != null && member != null && before.firing()) {
             inputsOf(member).remember(condition, true);
+            ThresholdRule rule = plan.catalogue().rule(condition.key());
+            if (rule != null && rule.success() != null && !before.recovering()) {
+                inputsOf(member).episodeOf(rule).resume();
+            }
         }
     }
 
@@ -214,7 +218,9 @@ final class ThresholdRules implements ConcernRule {
                 && "none".equals(plan.text().blindSpot(enabled.condition().key(), subject))) {
             result = Result.FALSE;
         }
-        if (result == Result.TRUE || result == Result.FALSE) {
+        if (rule.success() != null && (result == Result.TRUE || result == Result.FALSE)) {
+            reportErrorRate(enabled, member, result == Result.TRUE, now, findings);
+        } else if (result == Result.TRUE || result == Result.FALSE) {
             input.remember(enabled.condition(), result == Result.TRUE);
             findings.reportSeen(result == Result.TRUE, enabled.condition(), subject, now, evidence);
         } else {
@@ -226,6 +232,34 @@ final class ThresholdRules implements ConcernRule {
                     subject,
                     input.wasTrue(enabled.condition()) ? reason(rule, reason) : reason,
                     evidence);
+        }
+    }
+
+    /** Only a success starts the recovery period. A guard without a rate says whether the rule applies at all, so it ends the alert too. */
+    private void reportErrorRate(Enabled enabled, MemberView member, boolean above, Instant now, Findings findings) {
+        ThresholdRule rule = enabled.rule();
+        ConditionSpec condition = enabled.condition();
+        RuleInputs input = inputsOf(member.name());
+        ErrorEpisode episode = input.episodeOf(rule);
+        String subject = rule.leaderOnly() ? null : member.name();
+        Supplier<Map<String, Object>> evidence = () -> evidence(enabled, member, now);
+        Instant since = episode.failingSince(above, now, Objects.requireNonNull(plan.timing(condition)));
+        boolean unrepaired = input.wasTrue(condition)
+                && episode.lastFailed()
+                && rule.guards().stream()
+                        .filter(guard -> guard.value().flatten().noneMatch(RuleValue.Rate.class::isInstance))
+                        .noneMatch(guard -> compare(guard, guard.threshold(plan), input, now) == Result.FALSE);
+        input.remember(condition, since != null || unrepaired);
+        if (since != null) {
+            findings.reportTrue(condition, subject, since, evidence);
+        } else if (unrepaired) {
+            findings.reportUnsettled(condition, subject, now, () -> {
+                Map<String, Object> marked = new HashMap<>(evidence.get());
+                marked.put(Figures.AWAITS_SUCCESS, true);
+                return marked;
+            });
+        } else {
+            findings.reportFalse(condition, subject, evidence);
         }
     }
 

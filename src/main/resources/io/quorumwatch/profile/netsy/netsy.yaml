@@ -190,6 +190,15 @@ group-signals:
   write-errors: [{metrics: [netsy_primary_write_transactions_total], labels: {result: error}, how: sum}, *zero]
   flush-errors: [{metrics: [netsy_primary_chunk_buffer_flushes_total], labels: {result: error}, how: sum}, *zero]
   storage-read-errors: [{metrics: [netsy_object_storage_reads_total], labels: {result: error}, how: sum}, *zero]
+  # The successes that end an alert on the errors of the same operation.
+  request-successes: [{metrics: *requests, labels: &success {result: success}, how: sum}, *zero]
+  proxy-successes: [{metrics: [netsy_replica_proxy_requests_total], labels: *success, how: sum}, *zero]
+  write-successes: [{metrics: [netsy_primary_write_transactions_total], labels: *success, how: sum}, *zero]
+  flush-successes: [{metrics: [netsy_primary_chunk_buffer_flushes_total], labels: *success, how: sum}, *zero]
+  storage-reads: [{metrics: [netsy_object_storage_reads_total], labels: *success, how: sum}, *zero]
+  storage-uploads: [{metrics: [netsy_object_storage_writes_total], labels: *stored, how: sum}, *zero]
+  snapshots: [{metrics: [netsy_primary_snapshot_creations_total], labels: *success, how: sum}, *zero]
+  compaction-successes: [{metrics: [netsy_primary_compactions_total], labels: *success, how: sum}, *zero]
   peer-retries: [{metrics: [netsy_retries_total], labels: {operation: [heartbeat_send, receipt_send]}, how: sum}, *zero]
   registration-retries: [{metrics: [netsy_retries_total], labels: {operation: node_registration}}, *zero]
   registration-seconds: [{metrics: [netsy_node_registration_duration_seconds_sum], how: sum}, *zero]
@@ -342,6 +351,8 @@ rules:
     concern: raft
     scope: leader
     value: {rate: rollbacks, window: 5m}
+    recovers-with: timed-quorum-writes
+    for: {warning: 0s, clear-after: 1m}
     above: 0.01
     summary: Quorum writes are being rolled back
     description: More than {threshold} writes per second did not get enough receipts over the last 5 minutes.
@@ -399,6 +410,7 @@ rules:
     concern: raft
     scope: leader
     value: {rate: write-errors, window: 12s}
+    recovers-with: write-successes
     above: 0
     when: [{value: {unchanged: commit-index}, above: 3s}]
     for: {warning: 25s, page: 45s, clear-after: 5s}
@@ -432,6 +444,7 @@ rules:
   flushes-failing:
     concern: raft
     value: {rate: flush-errors, window: 45s}
+    recovers-with: flush-successes
     above: 0
     when: [{value: flush-settled, below: 1}]
     for: {warning: 1m, page: 3m}
@@ -479,13 +492,14 @@ rules:
     concern: raft
     value: {ratio: [{rate: storage-write-seconds, window: 5m}, {rate: storage-writes, window: 5m}]}
     above: 2s
-    for: 5m
+    for: {warning: 5m, clear-after: 1m}
     worsened-by-restart: none
     summary: Object storage writes from {member} are slow
     description: The mean duration of a chunk write is above {threshold} s. A synchronous write times out after 10 s.
   object-storage-reads-failing:
     concern: raft
     value: {rate: storage-read-errors, window: 30s}
+    recovers-with: storage-reads
     above: 0
     for: 1m
     summary: "{member} cannot read from object storage"
@@ -493,8 +507,9 @@ rules:
   storage-retry-pressure:
     concern: raft
     value: {rate: storage-retries, window: 1m}
+    recovers-with: storage-uploads
     above: 0
-    for: 3m
+    for: {warning: 3m, clear-after: 90s}
     summary: "{member} keeps retrying object storage writes"
     description: Sustained retries often precede the Primary draining.
 
@@ -503,7 +518,8 @@ rules:
     concern: member
     value: {rate: peer-retries, window: 1m}
     above: 0
-    for: 3m
+    # Netsy does not count the successes, so the window is the recovery period.
+    for: {warning: 3m, clear-after: 5s}
     summary: "{member} keeps retrying heartbeats or receipts"
     description: A node marks itself degraded when a retry fails too.
   primary-elections-failing:
@@ -535,16 +551,16 @@ rules:
     concern: member
     value: {rate: registration-retries, window: 1m}
     above: 0
-    for: 2m
+    for: {warning: 2m, clear-after: 5s}
     summary: "{member} keeps retrying node registration"
     description: Updates of the member list in object storage keep conflicting.
   node-deregistered:
     concern: member
     value: {rate: auto-deregistrations, window: 10m}
     above: 0
-    when: elector
+    when: [elector, {value: {difference: [cluster-size, servers-registered]}, above: 0}]
     summary: "{member}, as the Elector, deregistered an unresponsive peer"
-    description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped.
+    description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped, and has not registered again.
   # One rebuild is how a gap is repaired.
   local-db-rebuilt:
     concern: member
@@ -561,8 +577,10 @@ rules:
     concern: raft
     scope: leader
     value: {rate: compaction-errors, window: 10m}
+    recovers-with: compaction-successes
     above: 0
-    for: 15m
+    # Longer than the 5 minutes between two runs.
+    for: {warning: 15m, clear-after: 6m}
     worsened-by-restart: none
     summary: Compaction keeps failing
     description: Nodes repeatedly reject the Primary's compaction notice.
@@ -599,6 +617,8 @@ rules:
     concern: raft
     scope: leader
     value: {rate: snapshot-errors, window: 30m}
+    recovers-with: snapshots
+    for: {warning: 0s, clear-after: 90s}
     above: 0.001
     worsened-by-restart: none
     summary: Snapshot creation keeps failing
@@ -618,6 +638,7 @@ rules:
   # Client API.
   proposals-failing:
     value: {ratio: [{rate: proposals-failed, window: 30s}, {rate: requests, window: 30s}]}
+    recovers-with: request-successes
     above: 0.05
     when: [{value: {rate: proposals-failed, window: 30s}, above: proposals-failed-per-second}]
     for: 1m
@@ -626,6 +647,7 @@ rules:
   proxy-requests-failing:
     concern: raft
     value: {rate: proxy-errors, window: 30s}
+    recovers-with: proxy-successes
     above: proposals-failed-per-second
     when: [{value: {ratio: [{rate: proxy-errors, window: 30s}, {rate: requests, window: 30s}]}, above: 0.05}]
     for: 1m
@@ -635,7 +657,7 @@ rules:
     concern: raft
     value: {ratio: [{rate: request-seconds, window: 1m}, {rate: requests, window: 1m}]}
     above: 1s
-    for: 5m
+    for: {warning: 5m, clear-after: 1m}
     worsened-by-restart: none
     summary: Client requests to {member} are slow
     description: The mean request duration is above {threshold} s.

@@ -94,7 +94,7 @@ rules:
     # A main node that hangs makes the node not ready too.
     when: [hears-leader]
     # Components are not ready while the node starts.
-    for: {warning: 2m, page: 10m}
+    for: {warning: 2m, page: 10m, clear-after: 30s}
     availability: affected
     summary: "{member} reports that it is not ready"
     description: "A component is not ready, has shut down or has panicked."
