@@ -94,14 +94,14 @@ groups:
           audience: tee-operator
         annotations:
           summary: '{{ $labels.watched }}: a member''s attestation ticket expires soon{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member's ticket expires in less than 168 hours. It pages below 24 hours, is marked urgent below 2 hours, and is critical below 15 minutes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member's ticket expires in less than 168 hours. It pages below 24 hours, is marked urgent below 2 hours, and is critical below 15 minutes. This text quotes default thresholds; the cluster's may differ. Renew the ticket of the member before it expires. A restart fetches a new quote, so ask `quorumwatch safe-to-restart` for one member at a time. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchAttestationRefused
         expr: quorumwatch:condition_firing:alerting{condition="attestation-refused"}
         labels:
           audience: tee-operator
         annotations:
           summary: '{{ $labels.watched }}: peers keep rejecting a member as unauthorized{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Peers have rejected a member at least 2 times since it last had all its bonds. This text quotes default thresholds; the cluster's may differ. Search the log of the member on its host for "unauthorized|expired|quote|MR_TD". An expired quote is the most common reason. Otherwise compare its clock and then its MR_TD with those of the committee. A restart fetches a new quote. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Peers have rejected a member at least 2 times since it last had all its bonds. This text quotes default thresholds; the cluster's may differ. Search the log of the member on its host for "unauthorized|expired|quote|MR_TD". An expired quote is the most common reason, then a wrong clock, then another image. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchAuditDeviceFailing
         expr: quorumwatch:condition_firing:alerting{condition="audit-device-failing"}
         labels:
@@ -262,7 +262,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the agent''s own client check keeps failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A check is denied, locked, misconfigured, or fails while the member serves other clients. It no longer detects outages. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A check is denied, locked, misconfigured, or fails while the member serves other clients. It no longer detects outages. Try the member from a client. If that works, run `quorumwatch check --live FILE` to see why the agent's check fails. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchClientMode
         expr: quorumwatch:condition_firing:alerting{condition="client-mode"}
         labels:
@@ -312,28 +312,28 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: The Primary fails every write{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Writes keep failing, and the committed revision does not advance. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Writes keep failing, and the committed revision does not advance. This text quotes default thresholds; the cluster's may differ. To see whether the disk or object storage fails, search the log of the node on its host for "write_failed". Then check its data disk (`df`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCompactionBlocked
         expr: quorumwatch:condition_firing:alerting{condition="compaction-blocked"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: A watch on the node is holding back compaction{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The oldest watch is more than 10000 revisions behind the committed revision. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The oldest watch is more than 10000 revisions behind the committed revision. This text quotes default thresholds; the cluster's may differ. Find the client with the oldest watch on the node and make it reconnect at a current revision. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCompactionFailing
         expr: quorumwatch:condition_firing:alerting{condition="compaction-failing"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Compaction keeps failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Nodes repeatedly reject the Primary's compaction notice. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Nodes repeatedly reject the Primary's compaction notice. This text quotes default thresholds; the cluster's may differ. To identify the node that rejects compaction, search the log of the node on its host for "compaction_notice_failed". Then check that node for old watches. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCompactionSlow
         expr: quorumwatch:condition_firing:alerting{condition="compaction-slow"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Compaction is slow on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Local compaction took more than 30 seconds on average over the last 15 minutes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Local compaction took more than 30 seconds on average over the last 15 minutes. This text quotes default thresholds; the cluster's may differ. Check the disk latency on the node's host (`iostat -x 1 5`) and the size of the local database. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCompactionStopped
         expr: quorumwatch:condition_firing:alerting{condition="compaction-stopped"}
         labels:
@@ -375,7 +375,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a running member does not accept new connections{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member responds on the agent's existing connection, but not on a new one. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member responds on the agent's existing connection, but not on a new one. Try the member from a client on another host. If that fails too, check its certificate, its open connections (`ss -s`) and its file descriptor limit. Otherwise check DNS and the firewall on the agent's host. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchConnectionsRejected
         expr: quorumwatch:condition_firing:alerting{condition="connections-rejected"}
         labels:
@@ -445,7 +445,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node could not commit a write to its local database{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Object storage accepted the record, but the local commit failed. The node drains and accepts no more writes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Object storage accepted the record, but the local commit failed. The node drains and accepts no more writes. This text quotes default thresholds; the cluster's may differ. Check the data disk of the node (`df` on its host), and grow it if it is full. Do not delete any file. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDcsUnreachable
         expr: quorumwatch:condition_firing:alerting{condition="dcs-unreachable"}
         labels:
@@ -501,7 +501,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node returns older blocks than it did before{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'Its latest block went back by more than 30. A backend behind its load balancer lags, or the node was rewound. This text quotes default thresholds; the cluster''s may differ. If the node is a load balancer, compare eth_blockNumber on its backends and take the lagging one out, or give the agent each node''s own address. If it is one node, it was rewound: check that it is catching up. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: Its latest block went back by more than 30. A backend behind its load balancer lags, or the node was rewound. This text quotes default thresholds; the cluster's may differ. If the node is a load balancer, compare eth_blockNumber on its backends and take the lagging one out, or give the agent each node's own address. If it is one node, it was rewound. If it does not catch up, check its rollup node. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchEscalation
         expr: quorumwatch:condition_firing:alerting{condition="escalation"}
         labels:
@@ -543,7 +543,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node cannot flush its chunk buffer{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Flushes keep failing, so committed records exist only on the nodes. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Flushes keep failing, so committed records exist only on the nodes. This text quotes default thresholds; the cluster's may differ. Check that the node's host can write to object storage (network, credentials, quota). Keep the node running, because it may hold records that object storage lacks. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchFsyncSlow
         expr: quorumwatch:condition_firing:alerting{condition="fsync-slow"}
         labels:
@@ -634,7 +634,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a Primary handover is stuck{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A node has not finished starting or draining as the Primary. It accepts no writes in the meantime. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A node has not finished starting or draining as the Primary. It accepts no writes in the meantime. This text quotes default thresholds; the cluster's may differ. To see which stage blocks the node, search the log of the node on its host for "preflight|drain|flush|write_failed". Fix any object storage error first. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchLeaderAbsent
         expr: quorumwatch:condition_firing:alerting{condition="leader-absent"}
         labels:
@@ -767,7 +767,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node executed a cross-chain message that fails validation{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The message failed validation on two separate fetches. The chain must replace the block that contains it. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The message failed validation on two separate fetches. The chain must replace the block that contains it. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced. If it is not, or the chain stops, call the chain's maintainers. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMessageUndeclared
         expr: quorumwatch:condition_firing:alerting{condition="message-undeclared"}
         labels:
@@ -809,14 +809,14 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node fell behind its chain and is catching up{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: It went back or was away, and lacks more than 30 blocks. Its clients get old data until it has them. This text quotes default thresholds; the cluster's may differ. Keep clients off the node until it has caught up. Its log from before the gap shows why it fell behind. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: It went back or was away, and lacks more than 30 blocks. Its clients get old data until it has them. This text quotes default thresholds; the cluster's may differ. Keep clients off the node until it has caught up. If the gap does not shrink, check its rollup node and its peers. Its log from before the gap shows why it fell behind. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeDeregistered
         expr: quorumwatch:condition_firing:alerting{condition="node-deregistered"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node, as the Elector, deregistered an unresponsive peer{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A node was removed from the cluster in the last 10 minutes because its heartbeats stopped, and has not registered again. This text quotes default thresholds; the cluster's may differ. To identify the node, search the log of the node on its host for "node_deregistered". Then check its process, and its network path to the Elector. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeForked
         expr: quorumwatch:condition_firing:alerting{condition="node-forked"}
         labels:
@@ -837,7 +837,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node rolled back blocks{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Its height dropped within the last 30 minutes. Clients may have read blocks that no longer exist. This text quotes default thresholds; the cluster's may differ. Ask the chain's operator whether blocks were reverted. Check that the node syncs again, and re-index anything that read the reverted blocks. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Its height dropped within the last 30 minutes. Clients may have read blocks that no longer exist. This text quotes default thresholds; the cluster's may differ. Ask the chain's operator whether blocks were reverted, and re-index anything that read them. If the node does not sync again, search its log for reorg_detector. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchNodeSealed
         expr: quorumwatch:condition_firing:alerting{condition="node-sealed"}
         labels:
@@ -879,7 +879,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node cannot write to object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: More than 2 consecutive chunk writes have failed. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: More than 2 consecutive chunk writes have failed. This text quotes default thresholds; the cluster's may differ. Check that the node's host can write to object storage (network, credentials, quota). Keep the node running, because it may hold records that object storage lacks. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchObjectStorageGap
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-gap"}
         labels:
@@ -921,14 +921,14 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the server leads a cluster of its own{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'For consul, nomad: It has no Raft peers and accepts writes, while another server leads too. For netsy: It accepts writes without a majority of the nodes, beside the Primary that the cluster already had. For vault: It accepts writes apart from the nodes that have the data of the cluster. For zookeeper: It accepts writes that the ensemble never sees. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'For consul, nomad: It has no Raft peers and accepts writes, while another server leads too. For netsy: It accepts writes without a majority of the nodes, beside the Primary that the cluster already had. Stop the clients that write through the node, and keep its data. Compare its bucket and `key_prefix` with those of the other nodes. For vault: It accepts writes apart from the nodes that have the data of the cluster. For zookeeper: It accepts writes that the ensemble never sees. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchParticipantsLow
         expr: quorumwatch:condition_firing:alerting{condition="participants-low"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Rounds have far fewer participants than usual{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the baseline within 30 minutes. Check the publishers: that they are running, log "sealed envelope" and reach the aggregator. To count the registered clients, run `curl -s URL | grep zipnet_client_registry_size`. If the lower level is intended, the warning ends by itself within 30 minutes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: The median of the last 11 rounds is far below that of the last hour, which shrinks the anonymity set. A lasting level becomes the baseline within 30 minutes. Find the publishers that no longer log "sealed envelope", and read why. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchParticipantsMissing
         expr: quorumwatch:condition_firing:alerting{condition="participants-missing"}
         labels:
@@ -998,7 +998,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Primary elections on the node keep failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The Elector cannot elect a Primary. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The Elector cannot elect a Primary. This text quotes default thresholds; the cluster's may differ. Read the error field of election_failed in the log of the Elector. Check that it reaches the previous Primary and a majority of the nodes, and that a healthy node exists. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPrimaryUnwatched
         expr: quorumwatch:condition_firing:alerting{condition="primary-unwatched"}
         labels:
@@ -1033,7 +1033,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Writes that the node forwards to the Primary are failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: More than 0.1 proxy requests per second fail. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: More than 0.1 proxy requests per second fail. This text quotes default thresholds; the cluster's may differ. If requests to the Primary fail too, search its log for write_failed. Otherwise check the connection from the node to its peer port. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchQuorumLost
         expr: quorumwatch:condition_firing:alerting{condition="quorum-lost"}
         labels:
@@ -1110,7 +1110,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node is missing records and serves incomplete reads{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The replication stream started after the last revision that the Replica held. Its revision metrics do not show this. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The replication stream started after the last revision that the Replica held. Its revision metrics do not show this. Route clients away from the node. Then reload its records as `quorumwatch explain {{ $labels.watched }}` describes, with writes paused. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicaNotStreaming
         expr: quorumwatch:condition_firing:alerting{condition="replica-not-streaming"}
         labels:
@@ -1124,14 +1124,14 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node is not sending receipts{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The Replica's last receipt is more than 10 seconds older than the Primary's last write. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The Replica's last receipt is more than 10 seconds older than the Primary's last write. This text quotes default thresholds; the cluster's may differ. Check the disk of the node and its connection to the Primary, and search the log of the node on its host for "receipt|follow stream". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicaWritesFailing
         expr: quorumwatch:condition_firing:alerting{condition="replica-writes-failing"}
         labels:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node cannot store the records that it receives{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The Replica logged more than 2 failed writes to its local database in 30 s. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The Replica logged more than 2 failed writes to its local database in 30 s. This text quotes default thresholds; the cluster's may differ. Check the data disk of the node (`df` on its host), and grow it if it is full. Do not delete any file. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchReplicasIneligible
         expr: quorumwatch:condition_firing:alerting{condition="replicas-ineligible"}
         labels:
@@ -1271,7 +1271,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node is behind the head of the chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: It is more than 10 blocks behind the highest block that any node reports. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: It is more than 10 blocks behind the highest block that any node reports. This text quotes default thresholds; the cluster's may differ. Check that the node can reach the main node, and check its Postgres and disk latency. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchSyncStandbyMissing
         expr: quorumwatch:condition_firing:alerting{condition="sync-standby-missing"}
         labels:
@@ -1320,7 +1320,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: uploads from the node conflict with a record that it could not commit locally{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The writes that waited behind a failed local commit reuse its revision, which object storage already has. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The writes that waited behind a failed local commit reuse its revision, which object storage already has. This text quotes default thresholds; the cluster's may differ. Check the data disk of the node (`df` on its host), and grow it if it is full. Do not delete any file. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchVoterUnwatched
         expr: quorumwatch:condition_firing:alerting{condition="voter-unwatched"}
         labels:

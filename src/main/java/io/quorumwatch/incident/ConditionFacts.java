@@ -1,5 +1,6 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.UnknownReason;
@@ -7,6 +8,8 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.incident.diagnosis.Measurements;
+import io.quorumwatch.incident.summary.ThresholdText;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
@@ -49,13 +52,18 @@ record ConditionFacts(WatchPlan plan) {
 
     /** The members are all that exceed the limit, so that it is no change of the incident when another has the worst value. */
     private Optional<IncidentFact> value(List<Verdict> verdicts) {
-        ThresholdRule rule = plan.catalogue().rule(verdicts.get(0).condition());
-        if (rule == null) {
+        String condition = verdicts.get(0).condition();
+        ThresholdRule rule = plan.catalogue().rule(condition);
+        Measurements measurements = Measurements.of(plan.catalogue());
+        if (rule == null && !measurements.has(condition)) {
             return Optional.empty();
         }
-
         List<Verdict> measured = verdicts.stream()
-                .filter(each -> each.firing() && !each.recovering() && isMeasurement(each))
+                .filter(each -> each.firing() && !each.recovering())
+                .filter(each -> measurements.has(condition)
+                        ? measurements.describe(each).isPresent()
+                                && !each.evidence().containsKey(Figures.AWAITS_SUCCESS)
+                        : isMeasurement(each))
                 .toList();
         List<String> members = measured.stream()
                 .flatMap(each -> Stream.ofNullable(each.subject()))
@@ -63,8 +71,12 @@ record ConditionFacts(WatchPlan plan) {
                 .toList();
         Comparator<Verdict> ascending = Comparator.comparingDouble(each -> number(each, "value"));
         return measured.stream()
-                .max(rule.comparison().above() ? ascending : ascending.reversed())
-                .map(worst -> new IncidentFact(Kind.THRESHOLD, members, List.of(), null, describe(worst)));
+                .max(rule == null || rule.comparison().above() ? ascending : ascending.reversed())
+                .map(worst -> measurements
+                        .describe(worst)
+                        .map(sentence -> condition + ThresholdText.SENTENCE + sentence)
+                        .orElseGet(() -> describe(worst)))
+                .map(detail -> new IncidentFact(Kind.THRESHOLD, members, List.of(), null, detail));
     }
 
     /** A rule that only tests whether there is any, or none, has no figure worth stating. */

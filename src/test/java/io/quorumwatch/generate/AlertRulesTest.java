@@ -46,11 +46,7 @@ class AlertRulesTest {
         });
 
         assertThat(lacking).isSubsetOf("""
-                apply-stalled attestation-expiring client-check-failing commits-failing compaction-blocked compaction-failing
-                compaction-slow connections-failing corruption-alarm crash-loop database-full database-quota-low database-write-failed
-                flushes-failing history-lost lead-change-stuck node-deregistered object-storage-failing own-cluster postgres-stopped
-                primary-elections-failing proxy-requests-failing replica-data-gap replica-receipts-stale replica-writes-failing
-                revision-diverged sync-behind uploads-conflicting""".split("\\s"));
+                apply-stalled corruption-alarm database-full database-quota-low history-lost own-cluster postgres-stopped revision-diverged""".split("\\s"));
     }
 
     @Test

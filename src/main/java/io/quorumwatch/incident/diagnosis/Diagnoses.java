@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.ProfileClasses;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -57,6 +58,7 @@ public final class Diagnoses {
     public static void validate(Catalogue catalogue) {
         var unusedRunbook = Runbook.of(catalogue);
         var unusedHeadlines = Headlines.of(catalogue);
+        var unusedMeasurements = Measurements.of(catalogue);
         var unusedDiagnoses = of(catalogue);
     }
 
@@ -66,7 +68,7 @@ public final class Diagnoses {
 
     private static Diagnosis load(ProfileNode name) {
         try {
-            return Class.forName(name.text(), false, Diagnosis.class.getClassLoader())
+            return ProfileClasses.load(name)
                     .asSubclass(Diagnosis.class)
                     .getConstructor()
                     .newInstance();

@@ -17,6 +17,7 @@ import io.quorumwatch.state.Link;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -57,6 +58,9 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
     /** A symptom that many faults share points to none of these. */
     private static final Set<Aspect> SUBSYSTEMS =
             Set.of(Aspect.NETWORK, Aspect.DISK, Aspect.CPU, Aspect.CLOCK, Aspect.PROCESS);
+
+    /** Beside a guessed cause, a check of anything else would seem to follow from that guess. */
+    private static final Set<Aspect> NEUTRAL = Set.of(Aspect.LOG, Aspect.STATUS);
 
     private static final String SILENT = "unknown.silent";
 
@@ -120,7 +124,33 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
         if (checksWhatWasSeen(finding)) {
             return Stream.of(withNamedLinks(finding));
         }
-        return concerned(finding, leaderless).stream().map(member -> withStep(finding, stepFor(member, finding)));
+        List<MemberCase> suspects = suspects(finding, leaderless);
+        return stepOfProfile(finding, suspects)
+                .map(Stream::of)
+                .orElseGet(() -> (suspects.isEmpty() ? leaderOrAll() : suspects)
+                        .stream().map(member -> stepFor(member, finding)))
+                .map(step -> withStep(finding, step));
+    }
+
+    /** A profile's own first step for a condition is better than a general look at a log, unless another member stands out. */
+    private Optional<Step> stepOfProfile(Candidate finding, List<MemberCase> suspects) {
+        boolean isGuess = !finding.restatesCondition() && !finding.is(Cause.UNKNOWN);
+        return finding.explained().stream()
+                .filter(verdict -> !verdict.recovering())
+                .filter(verdict ->
+                        suspects.stream().allMatch(member -> member.name().equals(verdict.subject())))
+                .sorted(new CauseGraph(file).mostSevereFirst())
+                .map(verdict -> Step.about(verdict.condition() + Runbook.FIRST, verdict))
+                .filter(step -> file.plan().catalogue().runbook().stream()
+                        .anyMatch(layer -> layer.get("remedies").has(step.remedy())))
+                .filter(step -> onlyInspects(step, isGuess ? NEUTRAL : Set.of(Aspect.values())))
+                .findFirst();
+    }
+
+    private boolean onlyInspects(Step step, Set<Aspect> aspects) {
+        return renderer.select(step).actions().stream()
+                .map(ActionSpec::action)
+                .allMatch(action -> action.kind() == Action.Kind.INSPECT && aspects.containsAll(action.aspects()));
     }
 
     private boolean checksWhatWasSeen(Candidate finding) {
@@ -170,10 +200,9 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
     }
 
     /**
-     * The members that the finding names, unless they all serve while others fail. Without either, those that lack a link, then the leader,
-     * and last all members.
+     * The members that the finding names, unless they all serve while others fail. Without either, those that lack a link.
      */
-    private List<MemberCase> concerned(Candidate finding, List<String> leaderless) {
+    private List<MemberCase> suspects(Candidate finding, List<String> leaderless) {
         List<MemberCase> named = members(finding.subjects().flatMap(ObservedSteps::ends));
         List<MemberCase> failing = file.committee().stream()
                 .filter(member -> member.answers() && !serves(member))
@@ -185,12 +214,17 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
                                 .toList(),
                         failing,
                         named,
-                        lackingLinks(),
-                        members(file.leaders().stream()),
-                        List.copyOf(file.committee()))
+                        lackingLinks())
                 .filter(members -> !members.isEmpty())
                 .findFirst()
-                .orElseGet(() -> List.copyOf(file.members()));
+                .orElse(List.of());
+    }
+
+    private List<MemberCase> leaderOrAll() {
+        List<MemberCase> leaders = members(file.leaders().stream());
+        return !leaders.isEmpty()
+                ? leaders
+                : List.copyOf(file.committee().isEmpty() ? file.members() : file.committee());
     }
 
     /** The followers that lack a link. Their leader is a suspect only if several of them have lost it. */

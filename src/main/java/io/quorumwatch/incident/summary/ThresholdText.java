@@ -8,10 +8,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the value of a user's threshold rule to a message that has room for another fact. It has no unit, so only the rule's author can read
- * it. The summary leaves it out, because it changes all the time.
+ * Adds the measured value to a message that has room for another fact. A value without a unit is added only for a user's rule, whose author
+ * can read it. The summary leaves it out, because it changes all the time.
  */
 public final class ThresholdText {
+
+    /** In a fact's detail, this separates the condition from a finished sentence. */
+    public static final String SENTENCE = ": ";
 
     private ThresholdText() {}
 
@@ -28,13 +31,11 @@ public final class ThresholdText {
         }
 
         Stream<String> values = summary.leading().explains().stream()
-                .filter(condition -> isUsersRule(condition, plan))
                 .filter(condition -> previous == null
                         || incident.severity().compareTo(previous.severity()) > 0
-                        || valueOf(condition, previous).isEmpty())
-                .flatMap(condition -> valueOf(condition, incident).stream())
-                .limit(1)
-                .map(value -> "The rule " + value + ".");
+                        || detailOf(condition, previous).isEmpty())
+                .flatMap(condition -> sentence(condition, summary, plan).stream())
+                .limit(1);
         return new Message(
                 message.title(),
                 Stream.concat(message.facts().stream(), values).toList(),
@@ -42,16 +43,28 @@ public final class ThresholdText {
                 message.details());
     }
 
+    /** The value of a mere symptom would distract from the fault in the title. */
+    private static Optional<String> sentence(String condition, IncidentSummary summary, WatchPlan plan) {
+        String prefix = condition + SENTENCE;
+        boolean inTitle = summary.leading().title() == null
+                || summary.leading().cause().equals(condition)
+                || summary.isInTitle(condition);
+        return detailOf(condition, summary.incident())
+                .filter(detail -> detail.startsWith(prefix) ? inTitle : isUsersRule(condition, plan))
+                .map(detail ->
+                        detail.startsWith(prefix) ? detail.substring(prefix.length()) : "The rule " + detail + ".");
+    }
+
     private static boolean isUsersRule(String condition, WatchPlan plan) {
         return plan.catalogue().runbook().stream()
                 .anyMatch(file -> !file.isBuiltIn() && file.get("rules").has(condition));
     }
 
-    private static Optional<String> valueOf(String condition, Incident incident) {
+    private static Optional<String> detailOf(String condition, Incident incident) {
         return incident.facts().stream()
                 .filter(fact -> fact.kind() == IncidentFact.Kind.THRESHOLD)
                 .flatMap(fact -> Stream.ofNullable(fact.detail()))
-                .filter(detail -> detail.startsWith(condition + " "))
+                .filter(detail -> detail.startsWith(condition + " ") || detail.startsWith(condition + SENTENCE))
                 .findFirst();
     }
 }

@@ -60,6 +60,7 @@ public record ProfileLayer(
                 "remedies",
                 "diagnoses",
                 "headlines",
+                "measurements",
                 "symptoms",
                 "restarts",
                 "restart-advice");

@@ -7,7 +7,6 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
-import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.Truth;
@@ -60,12 +59,12 @@ public final class LeadershipDiagnosis implements Diagnosis {
         // A leader that is stuck only fails to notice its successor.
         boolean allAdvance = file.committee().stream().allMatch(server -> server.stuckSince() == null);
         return List.of(
-                hypothesis("election-unsettled", List.of(leaderless, connected)),
-                hypothesis("split-brain", split).provenIf(allAdvance));
+                hypothesis(file, "election-unsettled", List.of(leaderless, connected)),
+                hypothesis(file, "split-brain", split).provenIf(allAdvance));
     }
 
     /** Without supporting facts, so that a more specific cause of the same symptoms ranks first. */
-    private static Hypothesis hypothesis(String cause, List<Fact> required) {
-        return Hypothesis.likely(cause, null, required, () -> Step.of(cause));
+    private static Hypothesis hypothesis(CaseFile file, String cause, List<Fact> required) {
+        return Hypothesis.likely(cause, null, required, () -> WrongClocks.step(cause, file));
     }
 }

@@ -39,8 +39,9 @@ public final class TicketDiagnosis implements Diagnosis {
         for (MemberCase member : file.committee()) {
             Expulsion expulsion = Expulsion.of(file, member, now);
             if (hasTickets(file)) {
-                hypotheses.add(expired(member, expulsion, now));
-                hypotheses.add(skewed(member, expulsion, now));
+                String offset = WrongClocks.offset(file, member).orElse(null);
+                hypotheses.add(expired(member, expulsion, offset != null, now));
+                hypotheses.add(skewed(member, expulsion, offset, now));
                 hypotheses.add(otherImage(member, expulsion, now));
                 hypotheses.add(refused(member, expulsion));
             }
@@ -49,26 +50,31 @@ public final class TicketDiagnosis implements Diagnosis {
         for (Verdict refusal : file.verdicts().symptoms(Condition.ATTESTATION_REFUSED)) {
             MemberCase member = file.member(refusal.subject());
             if (member != null && !member.inCommittee()) {
-                hypotheses.add(refusedPublisher(member, refusal));
+                hypotheses.add(refusedPublisher(
+                        member, refusal, WrongClocks.offset(file, member).orElse(null)));
             }
         }
         return hypotheses;
     }
 
     /** Clients and aggregators have no bonds, so the log lines behind the condition are the only evidence. */
-    private static Hypothesis refusedPublisher(MemberCase member, Verdict refusal) {
+    private static Hypothesis refusedPublisher(MemberCase member, Verdict refusal, @Nullable String offset) {
         String cause = switch (String.valueOf(refusal.text("cause"))) {
-            case "expired" -> "attestation-expired";
+            case "expired" -> offset == null ? "attestation-expired" : "clock-skew";
             case "clock-skew" -> "clock-skew";
             case "other-image" -> "image-mismatch";
-            default -> "attestation-refused";
+            default -> offset == null ? "attestation-refused" : "clock-skew";
         };
         Fact logged = Fact.of(
                 refusal.text("line") != null,
                 () -> member.name() + " is refused repeatedly: " + refusal.text("line"),
                 () -> member.name() + " is no longer refused");
-        return Hypothesis.likely(cause, member.name(), List.of(logged), () -> Step.of(cause, member))
+        return Hypothesis.likely(cause, member.name(), List.of(logged), () -> step(cause, member, offset))
                 .provenBy(List.of(logged));
+    }
+
+    private static Step step(String cause, MemberCase member, @Nullable String offset) {
+        return offset == null ? Step.of(cause, member) : Step.of(cause, member).with("offset", offset);
     }
 
     @Override
@@ -124,16 +130,17 @@ public final class TicketDiagnosis implements Diagnosis {
     }
 
     /**
-     * By our clock and its page a ticket has run out, or not yet; where no page tells, by a line, unless another line says that a clock is
-     * off or that the image is another.
+     * By our clock and its page a ticket has run out, or not yet; where no page tells, by a line, unless its clock is
+     * wrong or its image is another.
      */
-    private static Hypothesis expired(MemberCase member, Expulsion expulsion, Instant now) {
+    private static Hypothesis expired(MemberCase member, Expulsion expulsion, boolean wrongClock, Instant now) {
         Instant ticket = member.events().last(EventKind.TICKET_EXPIRED);
         Instant quote = member.events().last(EventKind.QUOTE_EXPIRED);
         Instant ends = ends(member);
         boolean ranOut = ranOut(member, now);
         boolean said = saidExpired(member, now);
-        boolean otherwise = member.events().recently(EventKind.CLOCK_OFF, now, TICKET)
+        boolean otherwise = wrongClock
+                || member.events().recently(EventKind.CLOCK_OFF, now, TICKET)
                 || member.saidSincePeace(EventKind.IMAGE_REFUSED, now, TICKET);
         Truth truth = ends != null ? Truth.of(ranOut) : said && !otherwise ? Truth.TRUE : Truth.UNKNOWN;
         Instant when = ranOut ? ends : ticket == null ? quote : ticket;
@@ -160,17 +167,24 @@ public final class TicketDiagnosis implements Diagnosis {
                 || member.events().recently(EventKind.QUOTE_EXPIRED, now, TICKET);
     }
 
-    /** A line says that a clock is off, or peers hold a ticket for expired that by our clock is not. */
-    private static Hypothesis skewed(MemberCase member, Expulsion expulsion, Instant now) {
+    /** A line or a measurement shows that a clock is off, or peers hold a ticket for expired that by our clock is not. */
+    private static Hypothesis skewed(MemberCase member, Expulsion expulsion, @Nullable String offset, Instant now) {
         Instant ends = ends(member);
         boolean tooEarly = saidExpired(member, now) && ends != null && ends.isAfter(now.plus(SAME_CLOCK));
         boolean said = member.events().recently(EventKind.CLOCK_OFF, now, TICKET);
+        // A refusal with a known reason is not the clock's.
+        boolean measured = offset != null
+                && !ranOut(member, now)
+                && !member.saidSincePeace(EventKind.IMAGE_REFUSED, now, TICKET)
+                && !member.saidSincePeace(EventKind.SECRET_REFUSED, now, TICKET);
         Fact off = Fact.of(
-                said || tooEarly ? Truth.TRUE : ranOut(member, now) ? Truth.FALSE : Truth.UNKNOWN,
-                () -> said
-                        ? "a log reports clock skew"
-                        : "peers reject the ticket of " + member.name()
-                                + " as expired, but it is valid by the agent's clock",
+                measured || said || tooEarly ? Truth.TRUE : ranOut(member, now) ? Truth.FALSE : Truth.UNKNOWN,
+                () -> measured
+                        ? "the clock of " + member.name() + " is off by " + offset
+                        : said
+                                ? "a log reports clock skew"
+                                : "peers reject the ticket of " + member.name()
+                                        + " as expired, but it is valid by the agent's clock",
                 () -> "the ticket has also expired by the agent's clock",
                 () -> "whether the clocks of " + member.name() + " and its peers agree");
         return new Hypothesis(
@@ -179,7 +193,7 @@ public final class TicketDiagnosis implements Diagnosis {
                         List.of(expulsion.refused(), off),
                         List.of(expulsion.alone()),
                         List.of(),
-                        () -> Step.of("clock-skew", member))
+                        () -> step("clock-skew", member, offset))
                 .provenBy(List.of(off));
     }
 

@@ -14,9 +14,9 @@ import java.util.Set;
  * How far each member's clock is from the median of its cluster, by the {@code Date} headers. The agent's own clock only breaks a tie, so
  * an agent with a wrong clock blames nobody whose peers agree with it.
  */
-final class ClockSkews {
+public final class ClockSkews {
 
-    static final String SIGNAL = "clock-skew";
+    public static final String SIGNAL = "clock-skew";
 
     /** The header is written at some time during the scrape, so a slower one measures nothing. */
     private static final Duration MAX_SCRAPE = Duration.ofSeconds(2);

@@ -1088,6 +1088,14 @@ remedies:
   no-serving-member.first:
     step: "Run `quorumwatch status` to see why each {term:member} fails, then check their disks (`df`) and certificates."
     action: {inspect: [status, disk, certificates], of: voters}
+  connections-failing.first:
+    step: >-
+      Try {member} from a client on another host. If that fails too, check its certificate, its open connections (`ss -s`) and its file
+      descriptor limit. Otherwise check DNS and the firewall on the agent's host.
+    action: {inspect: [clients, certificates, connections]}
+  client-check-failing.first:
+    step: Try {member} from a client. If that works, run `quorumwatch check --live FILE` to see why the agent's check fails.
+    action: {inspect: [clients, agent]}
   member-hung.first:
     step: "{process-state}."
     action: {inspect: process}

@@ -59,6 +59,7 @@ causes:
           - *chains
           - &block >-
             Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced.
+            If it is not, or the chain stops, call the chain's maintainers.
             GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
         action: {inspect: agent}
         then: &block-actions [{run: failsafe}, {inspect: data}]
@@ -70,9 +71,17 @@ causes:
         step: [*activation-time, *block]
         action: {inspect: agent}
         then: *block-actions
+      - if: [member.chain-stalled]
+        step: >-
+          The block has not been replaced, and {member} sees no new blocks. Call the chain's maintainers now. Enable the interop filter's
+          failsafe, if it is still off. GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
+        action: [{escalate: member}, {run: failsafe}]
       - step: *block
         action: *block-actions
 remedies:
+  member-booting.first:
+    step: Call eth_chainId and eth_getBlockByNumber on {member}. Check that it is an execution node with the eth API enabled, and has finished starting.
+    action: {inspect: [status, configuration]}
   message-invalid.first:
     step: [&parameters "First check that parameters.chains lists every chain of the set.", *block]
     action: *block-actions
@@ -145,7 +154,7 @@ remedies:
       Compare eth_blockNumber on the nodes behind {member}, and take the lagging one out of its load balancer. A single node must catch up.
     step: >-
       If {member} is a load balancer, compare eth_blockNumber on its backends and take the lagging one out, or give the agent each node's own
-      address. If it is one node, it was rewound: check that it is catching up.
+      address. If it is one node, it was rewound. If it does not catch up, check its rollup node.
     action: {inspect: status}
   node-behind:
     step: "Check that the rollup node of {member} is running, has peers and can reach the Engine API of {member}."
@@ -178,6 +187,16 @@ remedies:
   member-unready:
     step: "Check that {member} is running with the eth API enabled. {inspect}."
     action: {inspect: [process, configuration]}
+
+measurements:
+  chain-stalled: "The latest block is {seconds:value} old."
+  node-catching-up: &behind "{member} is {value} blocks behind."
+  node-behind: *behind
+  endpoint-inconsistent: "{member} went back by {value} blocks."
+  messages-unread: "The scan of {member} is {seconds:value} behind."
+  message-unverified: "The message has waited for {seconds:value}."
+  safe-head-stale: &head-age "It is {seconds:value} behind the latest block."
+  finalized-head-stale: *head-age
 
 headlines:
   cross-safety-violated: the chain of {subjects} {has} marked a block with an invalid message as safe

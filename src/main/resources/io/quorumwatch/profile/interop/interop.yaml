@@ -147,7 +147,7 @@ rules:
     summary: "{member} fell behind its chain and is catching up"
     description: "It went back or was away, and lacks more than {sync-gap-blocks} blocks. Its clients get old data until it has them."
     explains: [node-behind, endpoint-inconsistent, messages-unread, member-unstable]
-    remedy: "Keep clients off {member} until it has caught up. Its log from before the gap shows why it fell behind."
+    remedy: "Keep clients off {member} until it has caught up. If the gap does not shrink, check its rollup node and its peers. Its log from before the gap shows why it fell behind."
     action: [{run: divert-clients}, {inspect: log}]
   # A reorg reaches the nodes at different times.
   node-forked:

@@ -26,14 +26,19 @@ causes:
         action: {inspect: log}
   clock-skew:
     summary: A member is refused because its clock and those of its peers disagree.
-    proof: A log line, or peers reject a ticket as expired that is valid by the agent's clock.
+    proof: Its Date header or a log line, or peers reject a ticket as expired that is valid by the agent's clock.
     explains: &refusal [attestation-refused, connectivity, leadership, history, progress, rounds]
     before: wrong-group
     remedy:
-      check: Compare the clocks on {host} and its peers with `chronyc tracking` or `ntpdate -q`.
-      step: Then enable NTP on both sides.
-      action: {inspect: clock, of: voters}
-      then: {repair: clock, of: voters}
+      - if: [detail.offset]
+        step: >-
+          Correct the clock of {member} on {host}, which is off by {detail.offset}, and enable NTP (`chronyc tracking`). A new quote does not help
+          before that.
+        action: {repair: clock}
+      - check: Compare the clocks on {host} and its peers with `chronyc tracking` or `ntpdate -q`.
+        step: Then enable NTP on both sides.
+        action: {inspect: clock, of: voters}
+        then: {repair: clock, of: voters}
   image-mismatch:
     summary: A member runs a different image than the committee expects.
     proof: A log line.
@@ -79,18 +84,25 @@ causes:
     summary: All servers are bonded, but no leader has been elected.
     explains: [leader-absent, election-fruitless, progress, rounds]
     remedy:
-      brief: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
-      check: >-
-        An election normally settles within the election timeout plus the bootstrap delay.
-        Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
-        Raft timing. Then check the network between them for a partition.
-      action: {inspect: clock, of: voters}
-      then: {inspect: network, of: voters}
+      - &wrong-clock
+        if: [detail.offset]
+        check: >-
+          Check the time synchronization of {member} on {host} (`chronyc tracking`): its clock is off by {detail.offset}, which breaks Raft timing.
+          Then check the network between the servers.
+        action: [{inspect: clock}, {inspect: network, of: voters}]
+      - brief: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
+        check: >-
+          An election normally settles within the election timeout plus the bootstrap delay.
+          Compare the clocks of all servers (`chronyc tracking` or `ntpdate -q`); a few seconds of skew break
+          Raft timing. Then check the network between them for a partition.
+        action: {inspect: clock, of: voters}
+        then: {inspect: network, of: voters}
   split-brain:
     summary: Several servers act as leader although no bond is missing.
     proof: Several servers report that they lead, or keep logging a rival, while all report all their bonds.
     explains: [leader-multiple, rival-leader, leader-churn, history, progress, rounds]
     remedy:
+      - *wrong-clock
       - if: [leader-multiple]
         brief: &split-brain-brief >-
           Compare the clocks of all servers (`chronyc tracking`), then check the network between them. Save their logs before any restart.
@@ -127,6 +139,14 @@ remedies:
   rival-leader.first:
     step: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
     action: {inspect: [clock, network], of: voters}
+  attestation-refused.first:
+    step: >-
+      {log:unauthorized|expired|quote|MR_TD}. An expired quote is the most common reason, then a wrong clock, then another image.
+    action: {inspect: log}
+  attestation-expiring.first:
+    step: >-
+      Renew the ticket of {member} before it expires. A restart fetches a new quote, so ask `quorumwatch safe-to-restart` for one member at a time.
+    action: {inspect: status}
   universe-incident.first:
     step: "Check what the affected clusters share: relays, the DHT and the network."
     action: {inspect: [relay, network], of: voters}
@@ -166,6 +186,7 @@ remedies:
     action: {inspect: [relay, configuration]}
 
 headlines:
+  clock-skew: "{subjects} {is} refused because of a wrong clock"
   universe-discovery-slow: peer discovery {is} failing
   attestation-expiring: the attestation ticket of {subjects} {is} about to expire
   attestation-expired: the attestation ticket of {subjects} {has} expired

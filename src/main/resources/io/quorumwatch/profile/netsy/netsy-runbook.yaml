@@ -226,7 +226,7 @@ causes:
         brief: Pause writes until netsy_primary_chunk_buffer_records is 0 on the Primary, then start {member} on {host}.
         step: >-
           {member} logged "bootstrap failed" with an integrity error: it cannot load records that are not yet in object storage. Pause
-          writes until netsy_primary_chunk_buffer_records is 0 on the Primary. {start}.
+          writes until netsy_primary_chunk_buffer_records is 0 on the Primary. If it does not fall, repair object storage first. {start}.
         action: [{run: pause-writes, of: none}, {start: member}]
       - brief: >-
           {log:bootstrap failed}, and fix that error before the next start.
@@ -271,7 +271,8 @@ causes:
       step: >-
         Route clients away from {member}, which lacks revisions between {detail.first_missing_revision} and {detail.last_missing_revision}.
         Pause writes, wait until netsy_primary_chunk_buffer_records is 0 on the Primary and back up the data directory of {member}. Then
-        {restart}, but only if both succeeded; it reloads the records from object storage. A restart under writes can leave a new gap.
+        {restart}, but only if both succeeded; it reloads the records from object storage. If the buffer does not empty, repair object storage first.
+        A restart under writes can leave a new gap.
       action: {run: divert-clients}
       then: [{run: pause-writes, of: none}, {run: backup}, {restart: member}]
   primary-election-failed:
@@ -382,6 +383,89 @@ causes:
       action: {inspect: [configuration, disk, storage, log]}
 
 remedies:
+  # First steps, for a condition whose cause is not known.
+  own-cluster.first:
+    step: >-
+      Stop the clients that write through {member}, and keep its data. Compare its bucket and `key_prefix` with those of the other nodes.
+    action: [{run: pause-writes}, {inspect: configuration}]
+  lead-change-stuck.first:
+    step: >-
+      To see which stage blocks {member}, {log:preflight|drain|flush|write_failed}. Fix any object storage error first.
+    action: {inspect: [log, storage]}
+  replica-receipts-stale.first:
+    step: Check the disk of {member} and its connection to the Primary, and {log:receipt|follow stream}.
+    action: {inspect: [disk, network, log]}
+  replica-data-gap.first:
+    step: Route clients away from {member}. Then reload its records as `quorumwatch explain {cluster}` describes, with writes paused.
+    action: {run: divert-clients}
+  commits-failing.first:
+    step: >-
+      To see whether the disk or object storage fails, {log:write_failed}. Then check its data disk (`df`).
+    action: {inspect: [log, disk]}
+  database-write-failed.first: &check-disk
+    step: Check the data disk of {member} (`df` on {host}), and grow it if it is full. Do not delete any file.
+    action: {repair: disk}
+  uploads-conflicting.first: *check-disk
+  replica-writes-failing.first: *check-disk
+  object-storage-failing.first: &check-storage
+    step: >-
+      Check that {host} can write to object storage (network, credentials, quota). Keep {member} running, because it may hold records that
+      object storage lacks.
+    action: {repair: storage}
+  flushes-failing.first: *check-storage
+  primary-elections-failing.first: &elections
+    step: >-
+      Read the error field of election_failed in the log of the Elector. Check that it reaches the previous Primary and a majority of the nodes,
+      and that a healthy node exists.
+    action: {inspect: [log, network], of: voters}
+  election-fruitless.first: *elections
+  leader-absent.first: *elections
+  leader-churn.first:
+    step: >-
+      Search the logs of the recent Primaries for state_transition and drain_started, whose reason field says why each stepped down.
+    action: {inspect: log, of: voters}
+  leader-multiple.first:
+    step: Check that all nodes use the same bucket and `key_prefix`, and that the Elector reaches each Primary on the peer port.
+    action: {inspect: [configuration, network], of: voters}
+  node-deregistered.first:
+    step: To identify the node, {log:node_deregistered}. Then check its process, and its network path to the Elector.
+    action: {inspect: log}
+  server-registry-incomplete.first:
+    step: >-
+      Search the log of the Elector for node_registered and node_deregistered to see which node is missing or extra. Check that a missing one
+      reaches the Elector and object storage.
+    action: {inspect: [log, network], of: voters}
+  member-booting.first:
+    step: To see which stage is slow or failing, {log:loading_stage|loading_restarted}.
+    action: {inspect: log}
+  catch-up-stuck.first:
+    step: Check the disk of {member} and its connection to the Primary, and {log:follow stream|failed to replicate}.
+    action: {inspect: [disk, network, log]}
+  compaction-blocked.first:
+    step: Find the client with the oldest watch on {member} and make it reconnect at a current revision.
+    action: {repair: clients}
+  compaction-slow.first:
+    step: Check the disk latency on {host} (`iostat -x 1 5`) and the size of the local database.
+    action: {inspect: disk}
+  compaction-failing.first:
+    step: To identify the node that rejects compaction, {log:compaction_notice_failed}. Then check that node for old watches.
+    action: {inspect: log}
+  proxy-requests-failing.first:
+    step: >-
+      If requests to {leader-name} fail too, search its log for write_failed. Otherwise check the connection from {member} to its peer port.
+    action: {inspect: [network, log]}
+
+  unknown.responding:
+    - if: [bond-missing]
+      unless: [signal.leads]
+      brief: &stream-ended To see why {member} has no stream from the Primary, {log:follow stream|error}.
+      step: [*stream-ended, "Then check that it reaches the peer port of {leader-name}."]
+      action: {inspect: log}
+      then: {inspect: network}
+    - brief: &errors ["{log-tail}, and look for errors and warnings.", "If the log shows no reason, check its process, disk and network."]
+      step: *errors
+      action: {inspect: log}
+      then: {inspect: [process, disk, network]}
   split-brain.stopped:
     - if: [healthy-majority]
       brief: Copy the data of {member}, and do not start it as it is. The full procedure then rejoins it, and loses the writes that only it has.
@@ -466,6 +550,32 @@ remedies:
     step: >-
       Check that all nodes use the same bucket and prefix, that their clocks agree and that they reach each other on the election port.
     action: {inspect: [configuration, clock, network], of: voters}
+
+measurements:
+  member-lagging: "{member} is {lag_entries} revisions behind the Primary."
+  quorum-rollbacks: "Rollbacks average {per-minute:value}."
+  replica-receipts-stale: "The last receipt of {member} is {seconds:value} older than the last write."
+  sync-writes-late: &write-time "A write takes {seconds:value} on average."
+  quorum-writes-slow: *write-time
+  replica-writes-failing: "{member} logged {value} failed writes in 30 s."
+  object-storage-failing: "The last {value} uploads from {member} have failed."
+  object-storage-behind: "The oldest buffered record has waited for {seconds:value}."
+  object-storage-lag: "{value} committed revisions are not in object storage."
+  chunk-buffer-pressure: "The chunk buffer holds {bytes:value}."
+  object-storage-slow: "An upload takes {seconds:value} on average."
+  storage-retry-pressure: &retries "Retries average {per-minute:value}."
+  peer-retry-pressure: *retries
+  registration-retrying: *retries
+  primary-election-slow: "An election takes {seconds:value} on average."
+  registration-slow: "The registration of {member} took {seconds:value}."
+  local-db-rebuilt: "{member} has rebuilt it {value} times in the last hour."
+  compaction-slow: "A compaction takes {seconds:value} on average."
+  compaction-blocked: "The oldest watch on {member} is {value} revisions behind."
+  compaction-stopped: "{value} revisions are not compacted."
+  snapshot-stale: "The latest snapshot is {seconds:value} old."
+  proposals-failing: "{percent:value} of the requests to {member} fail."
+  proxy-requests-failing: "Failures on {member} average {per-minute:value}."
+  client-requests-slow: "A request to {member} takes {seconds:value} on average."
 
 headlines:
   split-brain.cluster: two Primaries {are} committing, and one side's writes will be lost

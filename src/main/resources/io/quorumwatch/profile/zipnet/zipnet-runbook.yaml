@@ -20,7 +20,7 @@ causes:
     before: member-stopped
     remedy:
       - brief: >-
-          {crash-log} to see why it exited.
+          {crash-log} to see why it exited. The usual reason is too many concurrent clients for its stream buffer.
         step: >-
           {exit-log}. The usual reason is more concurrent clients than its stream buffer holds (1024 by default). Split the publishers over
           several instances, each with its own ZIPNET_INSTANCE, or have zipnet-node built with a larger `with_buffer_size`.
@@ -72,7 +72,7 @@ causes:
       brief: Check that every client can reach the aggregator (ZIPNET_BOOTSTRAP or universe discovery).
       check: >-
         Check that every client can reach the aggregator (ZIPNET_BOOTSTRAP or universe discovery), then wait one gossip cycle, about 15 s.
-        The aggregator should log "registering client bundle" for each client.
+        If the aggregator does not log "registering client bundle" for a client, compare that client's ZIPNET_INSTANCE and universe with its own.
       action: {inspect: [clients, network], of: none}
   server-bundle-missing:
     summary: A committee server has not published its bundle to the ServerRegistry.
@@ -139,6 +139,7 @@ causes:
         restart {detail.remaining} with the new value, one at a time, each only when the previous one runs again. No round finalizes until all servers agree.
       action: {inspect: configuration, of: voters}
       then: [{restart: detail.remaining}, {restart: detail.starting}]
+  clock-skew: {explains: [clock-skewed]}
   member-frozen:
     proof: >-
       It accepts connections but has not responded for 8 s, and its peers have lost it. Or its counters stand still. Or rounds stall, and its
@@ -188,11 +189,54 @@ causes:
       action: [{inspect: configuration}, {escalate: member}]
 
 remedies:
+  round-stall.first:
+    brief: >-
+      Find the first line that is missing from the logs: "opening round" (leader), "sealed envelope" (clients), "forwarded aggregate"
+      (aggregator) or "submitted partial" (each server). No round opens with too few clients.
+    step: >-
+      Check, in this order: that zipnet_client_registry_size is at least ZIPNET_MIN_PARTICIPANTS, that exactly one server leads, that the
+      aggregator logs "registering client bundle" for each client, and that zipnet_server_registry_size equals the committee size on every server.
+    action: {inspect: log, of: all}
+    then: {inspect: [clients, status], of: all}
+  round-slow.first:
+    brief: &late-member >-
+      To find the late member, compare the log times of "opening round" (leader), "forwarded aggregate" (aggregator) and "submitted partial"
+      (each server) in one round.
+    step: [*late-member, Then check the CPU and network of that member.]
+    action: {inspect: log, of: all}
+    then: {inspect: [cpu, network], of: all}
+  participants-low.first:
+    step: Find the publishers that no longer log "sealed envelope", and read why.
+    action: {inspect: log, of: none}
+  commit-frozen.first:
+    step: >-
+      Only rounds commit entries, so check that the clients log "sealed envelope" and the aggregator logs "forwarded aggregate".
+    action: {inspect: log, of: all}
+  leader-absent.first: &clocks-then-network
+    step: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
+    action: {inspect: [clock, network], of: voters}
+  election-fruitless.first: *clocks-then-network
+  leader-multiple.first: *clocks-then-network
+  leader-churn.first: *clocks-then-network
+  member-lagging.first: &behind
+    step: >-
+      Check the CPU load of {member} and its bond to {leader-name}, and {log:state sync|snapshot|heartbeat failed}.
+    action: {inspect: [cpu, network, log]}
+  catch-up-stuck.first: *behind
+  member-booting.first:
+    step: >-
+      Check that {member} reaches its bootstrap peer (ZIPNET_BOOTSTRAP) and has the same settings as its peers, and {log:bootstrap|unauthorized|joining}.
+    action: {inspect: [relay, configuration, log]}
+  server-registry-incomplete.first:
+    step: >-
+      Compare zipnet_server_registry_size on each server with the committee size, and find in their logs which one has not published its bundle.
+    action: {inspect: [status, log], of: voters}
   client-bundles-not-replicated.registered:
     brief: Check the connection from {member} to the servers (ZIPNET_BOOTSTRAP or universe discovery).
     check: >-
       {member} registers clients, but their bundles do not reach the committee. Check its connection to the servers (ZIPNET_BOOTSTRAP or
-      universe discovery), then wait one gossip cycle, about 15 s.
+      universe discovery), then wait one gossip cycle, about 15 s. If the registry does not grow, compare its ZIPNET_INSTANCE and universe
+      with those of the servers.
     action: {inspect: network}
   aggregate-missing.unmonitored:
     check: Check that the aggregator is running and logs "forwarded aggregate", and that the clients log "sealed envelope".
@@ -288,6 +332,16 @@ remedies:
       Check that the parameters broadcast-bytes and expected-clients match the deployment, then check which peers exchange the extra traffic
       with {member}.
     action: {inspect: [agent, network]}
+
+measurements:
+  round-slow: "A round takes {seconds:round_interval_seconds}."
+  participants-low: "Recent rounds had {recent_participants} participants, instead of about {baseline_participants}."
+  participants-missing: "Recent rounds had {recent_participants} participants, of {registered_clients} registered clients."
+  member-lagging: "{member} is {lag_entries} entries behind the leader."
+  clock-skewed: "The clock of {member} is off by {seconds:value}."
+  catalog-shift: "The catalog of {member} has {catalog_size} peers, instead of about {usual_size}."
+  resources-outside-baseline: "{member} uses {percent:cpu_share} of a core and {resident_mb} MB of memory."
+  traffic-outside-baseline: "In each round, {member} receives {bytes:bytes_in_per_round} and sends {bytes:bytes_out_per_round}."
 
 headlines:
   wrong-universe: "{subjects} {is} set up for another network (WrongUniverse)"

@@ -58,14 +58,16 @@ causes:
     remedy:
       step: >-
         Only {member} went back, so check whether its Postgres was restored from a dump or failed over to a lagging replica. Keep it out of the
-        load balancer until it has caught up. If it crashes instead, its RocksDB is ahead of Postgres, and upstream's remedy is an empty volume.
+        load balancer until it has caught up. If it does not, but crashes, its RocksDB is ahead of Postgres, and upstream's remedy is an empty volume.
       action: [{inspect: data}, {run: divert-clients}]
   snapshot-recovery:
     summary: "The node is recovering from a snapshot."
     when: [member-booting]
     explains: [chain-unavailable]
     remedy:
-      step: "Keep {member} out of the load balancer. Run `curl -s {url}` and check that storage_logs_chunks_left_to_process is falling."
+      step: >-
+        Keep {member} out of the load balancer. Run `curl -s {url}` and check that storage_logs_chunks_left_to_process is falling. If it is not,
+        search its log for snapshots_applier.
       action: [{run: divert-clients}, {inspect: status}]
   main-node-unreachable:
     summary: "The main node cannot be reached, or does not respond in time."
@@ -103,6 +105,12 @@ causes:
       - step: "Check that {member} can reach the main node, and check its Postgres and disk latency."
         action: {inspect: [upstream, storage, disk]}
 remedies:
+  sync-behind.first:
+    step: Check that {member} can reach the main node, and check its Postgres and disk latency.
+    action: {inspect: [upstream, storage, disk]}
+  crash-loop.first:
+    step: *crash-loop-brief
+    action: {inspect: log}
   member-unready.first:
     step: *unready
     action: {inspect: [log, status]}
@@ -157,8 +165,21 @@ remedies:
     - step: *stalled
       action: {inspect: log}
   node-rolled-back:
-    step: "Ask the chain's operator whether blocks were reverted. Check that {member} syncs again, and re-index anything that read the reverted blocks."
+    step: >-
+      Ask the chain's operator whether blocks were reverted, and re-index anything that read them. If {member} does not sync again, search its
+      log for reorg_detector.
     action: [{escalate: member}, {inspect: status}]
+
+measurements:
+  sync-behind: "{member} is {value} blocks behind."
+  recovery-stalled: "No chunk has finished for {seconds:value}."
+  component-stalled: "It has not advanced for {seconds:value}."
+  blocks-stopped: &block-age "The last new block was seen {seconds:value} ago."
+  block-too-old: *block-age
+  batches-uncommitted: "The open batch is {value} ahead of the last committed one."
+  batches-unproven: "Batches that wait for a proof: {value}."
+  batches-unexecuted: "Batches that wait for execution: {value}."
+  connection-pool-full: "{percent:value} of its connections are open."
 
 headlines:
   member-unready: a component of {subjects} {is} not running
