@@ -3,6 +3,7 @@ package io.quorumwatch.web;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /**
@@ -22,12 +23,20 @@ final class AcceptLimit extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext listener, Object accepted) {
         open++;
-        var unused = ((Channel) accepted).closeFuture().addListener(closed -> onClosed(listener));
+        Channel connection = (Channel) accepted;
+        var unused = connection.closeFuture().addListener(closed -> onClosed(connection, listener));
         update(listener);
         listener.fireChannelRead(accepted);
     }
 
-    private void onClosed(ChannelHandlerContext listener) {
+    /** The JDK frees the descriptor only at the event loop's next select, and a scheduled task runs after that. */
+    private void onClosed(Channel connection, ChannelHandlerContext listener) {
+        if (listener.channel().isOpen()) {
+            var unused = connection.eventLoop().schedule(() -> onFreed(listener), 0, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    private void onFreed(ChannelHandlerContext listener) {
         if (listener.channel().isOpen()) {
             listener.executor().execute(() -> {
                 open--;
