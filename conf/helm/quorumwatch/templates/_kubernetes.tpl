@@ -113,3 +113,8 @@ namespace: {{ .Release.Namespace | quote }}
 labels:
   {{- include "quorumwatch.labels" . | nindent 2 }}
 {{- end }}
+
+{{/* Not empty if the StatefulSet controller gets webhooks of its own, which fail closed. They need match conditions. */}}
+{{- define "quorumwatch.holdsRollouts" -}}
+{{- if and (eq .Values.guard.mode "enforce") (not .Values.guard.failurePolicy) (semverCompare ">=1.28.0-0" .Capabilities.KubeVersion.Version) }}true{{ end }}
+{{- end }}

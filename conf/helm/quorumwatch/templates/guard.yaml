@@ -64,9 +64,14 @@ spec:
 {{- $client := dict "service" (dict "name" $name "namespace" .Release.Namespace "path" $path) }}
 {{- with get $data "ca.crt" }}{{ $_ := set $client "caBundle" . }}{{ end }}
 {{- if $guard.tlsSecret }}{{ $_ := set $client "caBundle" (include "quorumwatch.guardCa" .) }}{{ end }}
-{{- $policy := eq $guard.mode "warn" | ternary "Ignore" $guard.failurePolicy }}
-{{- $common := dict "admissionReviewVersions" (list "v1") "sideEffects" "NoneOnDryRun" "clientConfig" $client "failurePolicy" $policy "timeoutSeconds" $guard.timeoutSeconds }}
+{{- $policy := eq $guard.mode "warn" | ternary "Ignore" ($guard.failurePolicy | default "Ignore") }}
+{{- $common := dict "admissionReviewVersions" (list "v1") "sideEffects" "NoneOnDryRun" "clientConfig" $client "timeoutSeconds" $guard.timeoutSeconds }}
 {{- $conditions := semverCompare ">=1.28.0-0" .Capabilities.KubeVersion.Version }}
+{{- $deletions := list (dict "name" "delete" "policy" $policy) }}
+{{- if include "quorumwatch.holdsRollouts" . }}
+{{- /* The StatefulSet controller retries after an error. An operator may give up, and pod garbage collection must not depend on an agent. */}}
+{{- $deletions = list (dict "name" "delete" "policy" "Ignore" "caller" "!=") (dict "name" "rollout" "policy" "Fail" "caller" "==") }}
+{{- end }}
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata:
@@ -79,7 +84,9 @@ metadata:
     {{- end }}
 webhooks:
   {{- range $index, $pods := $guarded }}
-  - name: delete-{{ $index }}.guard.quorumwatch.io
+  {{- range $deletion := $deletions }}
+  - name: {{ $deletion.name }}-{{ $index }}.guard.quorumwatch.io
+    failurePolicy: {{ $deletion.policy }}
     {{- toYaml $common | nindent 4 }}
     rules:
       - {apiGroups: [""], apiVersions: [v1], operations: [DELETE], resources: [pods]}
@@ -103,10 +110,16 @@ webhooks:
         expression: >-
           !has(oldObject.metadata.annotations) || !oldObject.metadata.annotations.exists(key,
           key == 'quorumwatch.io/allow-deletion' && oldObject.metadata.annotations[key] == 'true')
+      {{- with $deletion.caller }}
+      - name: caller
+        expression: "request.userInfo.username {{ . }} 'system:serviceaccount:kube-system:statefulset-controller'"
+      {{- end }}
     {{- end }}
+  {{- end }}
   {{- end }}
   # An eviction carries no labels, so it can be selected only by namespace and name.
   - name: evict.guard.quorumwatch.io
+    failurePolicy: {{ $policy }}
     {{- toYaml $common | nindent 4 }}
     rules:
       - {apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods/eviction]}

@@ -92,11 +92,12 @@ class ApiServerIT {
             ofTwoEvictionsOneIsAdmitted(pods);
             neitherATerminatingPeerNorACrashedContainerLetsAServingPodGo(pods);
             aBrokenMemberHoldsTheOthersAndIsDiagnosed(pods);
+            eachCallerMeetsOneWebhook(pods);
             thePodOfALostNodeGoesAtOnce(pods);
             thereIsAlwaysAWayOut(pods);
             aDeletionThatPassesTheGuardByIsReported(pods);
             orphansStayProtected(pods);
-            aDeadAgentAllowsEverything(pods);
+            aDeadAgentHoldsOnlyTheStatefulSetController(pods);
         }
     }
 
@@ -196,6 +197,23 @@ class ApiServerIT {
         pods.report(0, RUNNING);
     }
 
+    /** The API server calls all matching webhooks at once, and counts each refusal under its webhook's name. */
+    private static void eachCallerMeetsOneWebhook(GuardedPods pods) throws Exception {
+        assertThat(pods.deleteDryRun("etcd-0").text()).contains("delete-0.guard", "denied the request");
+        assertThat(refusalsOf(pods, "rollout-0")).isEmpty();
+
+        List<String> before = refusalsOf(pods, "delete-0");
+        assertThat(pods.deleteDryRunAsController("etcd-0").text()).contains("rollout-0.guard", "denied the request");
+        assertThat(refusalsOf(pods, "delete-0")).isNotEmpty().isEqualTo(before);
+    }
+
+    private static List<String> refusalsOf(GuardedPods pods, String webhook) throws Exception {
+        return pods.send(HttpMethod.GET, "/metrics", "").text()
+                .lines()
+                .filter(line -> line.startsWith("apiserver_admission_webhook_rejection_count") && line.contains(webhook))
+                .toList();
+    }
+
     /** The kubelet's last report still says that the container runs. */
     private void thePodOfALostNodeGoesAtOnce(GuardedPods pods) throws Exception {
         pods.report(3 - evicted, RUNNING);
@@ -229,7 +247,7 @@ class ApiServerIT {
         pods.reinstall();
     }
 
-    private void aDeadAgentAllowsEverything(GuardedPods pods) throws Exception {
+    private void aDeadAgentHoldsOnlyTheStatefulSetController(GuardedPods pods) throws Exception {
         String last = "etcd-" + (3 - evicted);
         Eventually.passes(
                 "the webhook is back",
@@ -237,7 +255,19 @@ class ApiServerIT {
                 () -> assertThat(pods.deleteDryRun(last).status()).isEqualTo(429));
 
         pods.stopAgent();
+        GuardedPods.Response held = pods.deleteDryRunAsController(last);
+        assertThat(held.status()).isEqualTo(500);
+        assertThat(held.text()).contains("failed calling webhook", "rollout-0.guard");
         assertThat(pods.deleteDryRun(last).status()).isEqualTo(200);
+        assertThat(Waiting.await(pods.evict(last, "{\"dryRun\": [\"All\"]}")).status())
+                .isEqualTo(201);
+        assertThat(pods.deleteDryRunAsController("etcd-" + evicted).status())
+                .as("a terminating pod")
+                .isEqualTo(200);
+        pods.patch(
+                GuardedPods.PODS + last,
+                "{\"metadata\": {\"annotations\": {\"quorumwatch.io/allow-deletion\": \"true\"}}}");
+        assertThat(pods.deleteDryRunAsController(last).status()).isEqualTo(200);
     }
 
     private static void awaitBypass(GuardedPods pods, String description) {

@@ -46,6 +46,7 @@ final class GuardedPods implements AutoCloseable {
     private final EtcdCluster etcd;
     private final String server;
     private final String adminToken;
+    private final String controllerToken;
     private final int guardPort = FreePorts.takeStable(1).get(0);
     private final Vertx vertx = Vertx.vertx();
     private final HttpClientAgent client =
@@ -59,6 +60,9 @@ final class GuardedPods implements AutoCloseable {
         this.adminToken = adminToken;
         tools.run("kubectl", "create", "namespace", "storage");
         install();
+        // The API server's default roles give this account the controller's rights.
+        tools.run("kubectl", "create", "serviceaccount", "statefulset-controller", "--namespace=kube-system");
+        controllerToken = tools.run("kubectl", "create", "token", "statefulset-controller", "--namespace=kube-system");
         assertThat(send(HttpMethod.POST, "/api/v1/nodes", "{\"metadata\": {\"name\": \"node\"}}")
                         .status())
                 .isEqualTo(201);
@@ -88,13 +92,13 @@ final class GuardedPods implements AutoCloseable {
                 KubeTools.CHART,
                 "--kube-version=1.34.0",
                 KubeTools.example("etcd-statefulset"),
-                "--set=image.repository=none,guard.enabled=true,guard.mode=warn,guard.token=" + TOKEN);
+                "--set=image.repository=none,guard.enabled=true,guard.token=" + TOKEN);
         String bundle = Base64.getEncoder().encodeToString(Files.readAllBytes(TLS.resolve("agent.pem")));
         String objects = KubeTools.parse(manifests).stream()
                 .filter(JsonNode::isObject)
                 .map(object -> {
                     object.path("webhooks").forEach(webhook -> {
-                        String path = webhook.at("/clientConfig/service/path").asText();
+                        String path = webhook.at("/clientConfig/service/path").asText().replace("/enforce", "");
                         ((ObjectNode) webhook)
                                 .putObject("clientConfig")
                                 .put("url", "https://127.0.0.1:" + guardPort + path)
@@ -176,6 +180,11 @@ final class GuardedPods implements AutoCloseable {
         return send(HttpMethod.DELETE, PODS + pod, "{\"dryRun\": [\"All\"]}");
     }
 
+    Response deleteDryRunAsController(String pod) throws Exception {
+        return Waiting.await(
+                request(HttpMethod.DELETE, server + PODS + pod, "{\"dryRun\": [\"All\"]}", controllerToken));
+    }
+
     void patch(String path, String json) throws Exception {
         assertThat(send(HttpMethod.PATCH, path, json))
                 .satisfies(response -> assertThat(response.status()).isEqualTo(200));
@@ -191,10 +200,14 @@ final class GuardedPods implements AutoCloseable {
     }
 
     private Future<Response> request(HttpMethod method, String url, String body) {
+        return request(method, url, body, adminToken);
+    }
+
+    private Future<Response> request(HttpMethod method, String url, String body, String token) {
         RequestOptions options = new RequestOptions()
                 .setMethod(method)
                 .setAbsoluteURI(url)
-                .putHeader("Authorization", "Bearer " + adminToken)
+                .putHeader("Authorization", "Bearer " + token)
                 .putHeader(
                         "Content-Type",
                         method.equals(HttpMethod.PATCH) ? "application/merge-patch+json" : "application/json");

@@ -382,6 +382,28 @@ class HelmChartIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            1.28.0 | guard.mode=enforce         | delete-0 Ignore, rollout-0 Fail, evict Ignore
+            1.28.0 | guard.failurePolicy=null   | delete-0 Ignore, rollout-0 Fail, evict Ignore
+            1.27.9 | guard.mode=enforce         | delete-0 Ignore, evict Ignore
+            1.28.0 | guard.mode=warn            | delete-0 Ignore, evict Ignore
+            1.28.0 | guard.failurePolicy=Ignore | delete-0 Ignore, evict Ignore
+            1.28.0 | guard.failurePolicy=Fail   | delete-0 Fail, evict Fail
+            """)
+    void byDefaultOnlyTheStatefulSetControllersWebhookFailsClosed(String version, String value, String policies) {
+        String manifests = tools.template(
+                "single",
+                KubeTools.example("etcd-statefulset"),
+                "--kube-version=" + version,
+                "--set=guard.enabled=true," + value);
+
+        assertThat(KubeTools.find(manifests, "ValidatingWebhookConfiguration").path("webhooks"))
+                .map(each -> each.path("name").asText().replace(".guard.quorumwatch.io", " ")
+                        + each.path("failurePolicy").asText())
+                .containsExactly(policies.split(", "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
             guard.mode=enforce    | 7,kv | a,b
             guard.clusters={kv}   | kv   | a
             """)
@@ -410,6 +432,7 @@ class HelmChartIT {
     /** Helm prints the notes only when it installs, so a copy of the chart renders them into an object. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
+            guard.mode=enforce                           | 1 | a drain or an operator's rollout is still released
             guard.failurePolicy=Ignore                   | 1 | allows everything while its single agent is down
             guard.failurePolicy=Ignore,fleet.enabled=true | 1 | any request that no agent answers is allowed
             guard.failurePolicy=Fail                     | 1 | a single agent is down during each upgrade

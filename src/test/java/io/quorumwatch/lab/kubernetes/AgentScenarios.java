@@ -6,11 +6,13 @@ import static io.quorumwatch.lab.kubernetes.Site.await;
 import static io.quorumwatch.lab.testbed.Commands.output;
 import static io.quorumwatch.lab.testbed.Commands.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /** The guard when the agent itself is impaired. */
@@ -21,6 +23,8 @@ final class AgentScenarios {
             new Scenario("wrong-certificate", AgentScenarios::wrongCertificate),
             new Scenario("api-server-busy", AgentScenarios::apiServerBusy),
             new Scenario("agent-gone", AgentScenarios::agentGone),
+            new Scenario("rollout-without-agent", AgentScenarios::rolloutWithoutAgent),
+            new Scenario("ways-out-without-agent", AgentScenarios::waysOutWithoutAgent),
             Scenario.heavy("fleet", AgentScenarios::fleet),
             Scenario.heavy("fleet-split", AgentScenarios::fleetSplit));
 
@@ -28,6 +32,8 @@ final class AgentScenarios {
 
     /** With the default failure policy, any error of the guard would show as an approval. */
     private static final String FLEET = "--set fleet.enabled=true";
+
+    private static final Duration HELD_FOR = Duration.ofSeconds(15);
 
     private AgentScenarios() {}
 
@@ -80,8 +86,7 @@ final class AgentScenarios {
 
     private static String agentGone(Site site) {
         site.begin(site.etcd(), "");
-        run("kubectl scale -n %s statefulset/quorumwatch --replicas 0", site.agents);
-        await("the agent is gone", () -> site.node.pods(site.agents).isEmpty());
+        stopAgent(site);
         require(site.node.delete(site.namespace(), "etcd-0").status() == 200, "a deletion failed without the agent");
         require(site.evict("etcd-1").status() == 201, "an eviction failed without the agent");
         site.awaitRollout();
@@ -91,6 +96,69 @@ final class AgentScenarios {
                 "the webhook was left behind");
         require(site.node.delete(site.namespace(), "etcd-2").status() == 200, "a deletion failed after helm uninstall");
         return "pods were deleted and evicted with the agent dead, and deleted after helm uninstall";
+    }
+
+    private static String rolloutWithoutAgent(Site site) {
+        site.begin(site.etcd(), "");
+        Map<String, String> before = holdRollout(site);
+        run("kubectl scale -n %s statefulset/quorumwatch --replicas 1", site.agents);
+        long began = Time.now();
+        // Without a nudge, so that the controller's own retry resumes it.
+        await("the rollout resumes", () -> site.kept(before) < 3);
+        long seconds = (Time.now() - began) / 1000;
+        site.awaitRollout();
+        require(site.kept(before) == 0, "a pod was not replaced");
+        return "the rollout waited, and resumed " + seconds + " s after the agent's start; " + site.written();
+    }
+
+    private static String waysOutWithoutAgent(Site site) {
+        site.begin(site.etcd(), "");
+        site.discard();
+        site.kubectl("run unrelated --image localhost/pause:lab");
+        Map<String, String> before = holdRollout(site);
+        require(site.evict("unrelated").status() == 201, "an unrelated eviction failed");
+        await("the evicted pod is gone", () -> !site.node.pods(site.namespace()).containsKey("unrelated"));
+
+        site.kubectl("annotate pod etcd-2 quorumwatch.io/allow-deletion=true");
+        try (Undo retries = site.retrying()) {
+            awaitReplacement(site, "etcd-2", before);
+            Time.sleep(HELD_FOR);
+        }
+        require(site.kept(before) == 2, "the override released another pod");
+
+        site.kubectl("delete pod etcd-1 --wait=false");
+        awaitReplacement(site, "etcd-1", before);
+        require(site.kept(before) == 1, "the rollout went on");
+        return "an unrelated pod was evicted, the override and kubectl delete each replaced one pod, and the last was held; "
+                + site.written();
+    }
+
+    private static void stopAgent(Site site) {
+        run("kubectl scale -n %s statefulset/quorumwatch --replicas 0", site.agents);
+        await("the agent is gone", () -> site.node.pods(site.agents).isEmpty());
+    }
+
+    /** Stops the agent, and starts a rollout that must wait. Returns the pods. */
+    private static Map<String, String> holdRollout(Site site) {
+        stopAgent(site);
+        Map<String, String> before = site.pods();
+        site.kubectl("delete events --all");
+        site.kubectl("rollout restart statefulset/etcd");
+        await(
+                "the controller reports the failed call",
+                () -> site.kubectl("describe statefulset etcd").contains("failed calling webhook \"rollout-0."));
+        Time.sleep(HELD_FOR);
+        require(site.kept(before) == 3, "the rollout did not wait");
+        return before;
+    }
+
+    /** The new pod has the same name, so it exists only once the kubelet has cleaned up the terminating one. */
+    private static void awaitReplacement(Site site, String name, Map<String, String> before) {
+        await(name + " is replaced", () -> {
+            JsonNode pod = site.node.get("/api/v1/namespaces/" + site.namespace() + "/pods/" + name);
+            return !pod.at("/metadata/uid").asText().equals(before.get(name))
+                    && pod.at("/status/containerStatuses/0/ready").asBoolean();
+        });
     }
 
     private static String fleet(Site site) {

@@ -125,9 +125,10 @@ final class InstallScenarios {
             String statuses = site.admitsOne("etcd-0", "etcd-1");
             run("kubectl scale -n monitoring statefulset/quorumwatch --replicas 0");
             await("the agents are gone", () -> site.node.pods("monitoring").isEmpty());
+            String byController = "etcd-2 --as system:serviceaccount:kube-system:statefulset-controller";
+            require(site.dryRun(byController).contains("failed calling webhook"), "a rollout passed without an agent");
             site.kubectl("annotate pod etcd-2 quorumwatch.io/allow-deletion=true");
-            require(site.evict("etcd-2").status() == 500, "an eviction passed without an agent");
-            require(site.dryRun("etcd-2").contains("(server dry run)"), "the override needs an agent");
+            require(site.dryRun(byController).contains("(server dry run)"), "the override needs an agent");
             run("kubectl delete validatingwebhookconfiguration quorumwatch-monitoring");
             return "installed in " + seconds + " s without blocking; then enforced: " + statuses
                     + "; the override needed no agent";
