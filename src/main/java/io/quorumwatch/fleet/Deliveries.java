@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +67,10 @@ public final class Deliveries {
     public synchronized Instant lastDelivery(String key) {
         List<Instant> times = receipts.get(key);
         return times == null || times.isEmpty() ? Instant.MIN : times.get(0);
+    }
+
+    public synchronized Set<String> keys() {
+        return Set.copyOf(receipts.keySet());
     }
 
     /** How long this agent waits for those that rank before it. */

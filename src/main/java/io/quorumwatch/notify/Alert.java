@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param content the incident, reduced to the conditions that this alert reports; resolved if the alert should be closed
  * @param labels the cluster's labels, kept so that a removed cluster's resolution is routed like its page
  * @param shared the agent's labels when the alert opened. They are part of its identity, so it keeps them to its end
+ * @param reasons what its page has woken a person for, at a receiver that notifies only of new keys
  * @param revision increases with every change that needs a notification
  * @param firedAt the time of the incident change behind the latest firing revision
  */
@@ -40,6 +41,7 @@ public record Alert(
         Map<String, String> labels,
         AlertLabels shared,
         @JsonProperty("advice") News news,
+        PageReasons reasons,
         long revision,
         Instant firedAt) {
 
@@ -63,6 +65,7 @@ public record Alert(
                 context.labels(),
                 context.shared(),
                 News.NONE,
+                PageReasons.NONE,
                 0,
                 firedAt);
     }
@@ -85,6 +88,10 @@ public record Alert(
 
     public boolean resolved() {
         return content.resolved();
+    }
+
+    public boolean pages() {
+        return !resolved() && severity().pages();
     }
 
     /** Returns this alert with a new revision, so that it is sent again. */
@@ -114,6 +121,10 @@ public record Alert(
 
     public Alert withNews(News statements) {
         return copy(next -> next.news = statements);
+    }
+
+    public Alert withReasons(PageReasons known) {
+        return copy(next -> next.reasons = known);
     }
 
     Alert withRevision(long number) {
@@ -155,6 +166,7 @@ public record Alert(
                 copy.labels,
                 copy.shared,
                 copy.news,
+                copy.reasons,
                 copy.revision,
                 copy.firedAt);
     }
@@ -172,6 +184,7 @@ public record Alert(
         Map<String, String> labels = Alert.this.labels;
         AlertLabels shared = Alert.this.shared;
         News news = Alert.this.news;
+        PageReasons reasons = Alert.this.reasons;
         long revision = Alert.this.revision;
         Instant firedAt = Alert.this.firedAt;
     }

@@ -122,6 +122,7 @@ public final class AlertTable {
             // The first agent has not had its turn for the resolution, however long an update has waited here.
             delivery.standbySinceNanos = null;
         }
+        delivery.reopened |= reopened;
         // The revisions of a new alert start again, and must not be mistaken for those of the resolution that it
         // replaces. The receiver may not have that resolution, so the alert keeps its deduplication key.
         delivery.alert = (reopened ? next.withRevision(before.revision() + 1) : next).withShared(before.shared());

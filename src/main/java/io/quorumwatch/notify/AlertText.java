@@ -37,6 +37,8 @@ public final class AlertText {
     /** With the longest names, this keeps a key within PagerDuty's 255 characters. */
     private static final int MAX_LABELS_IN_KEY = 80;
 
+    private static final int MAX_KEY_BYTES = 255;
+
     public static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("HH:mm:ss 'UTC'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -46,9 +48,15 @@ public final class AlertText {
     public static String dedupKey(Alert alert) {
         Channel channel = alert.channel();
         Instant outageStart = alert.outageStart();
-        return "quorumwatch/" + alert.alias() + installation(alert)
+        String key = "quorumwatch/" + alert.alias() + installation(alert)
                 + (channel.equals(Channel.INCIDENT) || channel.equals(Channel.ON_CALL) ? "" : "/" + channel.key())
                 + (outageStart == null ? "" : "/" + outageStart.getEpochSecond());
+        String reason = alert.reasons().key();
+        if (reason == null) {
+            return key;
+        }
+        String whole = key + "/" + reason;
+        return whole.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES ? whole : key + "/" + Signature.fingerprint(reason);
     }
 
     /** Returns the part of the deduplication key that holds {@code notify.labels}, such as {@code /env=prod,site=eu}; empty without any. */
@@ -107,7 +115,7 @@ public final class AlertText {
                         summary -> annotations(alert, context, summary),
                         () -> new TreeMap<>(Map.of("summary", minimalSummary(content), "incident", content.id())));
         Message message = message(alert, context);
-        annotations.put("title", UndeliveredPages.title(message.title(), context.endedAt()));
+        annotations.put("title", UndeliveredPages.title(alert.reasons().title(message.title()), context.endedAt()));
         annotations.put("facts", message.factText());
         annotations.put("step", message.step());
         annotations.put("details", message.details());

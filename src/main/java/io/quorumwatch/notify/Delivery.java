@@ -51,6 +51,9 @@ public final class Delivery {
     @Nullable
     Severity acceptedSeverity;
 
+    /** Whether it fires again after a resolution that is still unsent here. Another agent may have sent that. */
+    boolean reopened;
+
     /** Whether it comes from the store, and no incident of this run has confirmed it yet. */
     boolean restored;
 
@@ -167,6 +170,15 @@ public final class Delivery {
         return earlier;
     }
 
+    /** Returns a delivery for the resolution of another key that its alert has opened. */
+    public Delivery furtherResolution(Alert resolved) {
+        Delivery further = new Delivery(channel + "/" + resolved.reasons().key(), resolved);
+        further.opened = true;
+        further.destination = destination;
+        further.retired = retired;
+        return further;
+    }
+
     /** Returns a delivery that stays at the present destination when this one moves to another. */
     public Delivery retiredCopy() {
         Delivery copy = new Delivery(channel + "@" + destination, alert);
@@ -248,8 +260,8 @@ public final class Delivery {
     }
 
     /** Whether its message would open the alert at the receiver, or raise its severity. */
-    boolean opensOrRaises() {
-        return !opened || (acceptedSeverity != null && alert.severity().compareTo(acceptedSeverity) > 0);
+    public boolean opensOrRaises() {
+        return !opened || reopened || alert.reasons().opensKey() || (acceptedSeverity != null && alert.severity().compareTo(acceptedSeverity) > 0);
     }
 
     /** Starts and stops the wait of each difference. Call it whenever the alert has changed. */
@@ -295,6 +307,9 @@ public final class Delivery {
             return MissedAlerts.message(alert.content()) == null
                     ? DeliveryReason.RESOLVED
                     : DeliveryReason.MISSED_ALERTS;
+        }
+        if (alert.reasons().opensKey()) {
+            return DeliveryReason.FURTHER_REASON;
         }
         boolean pages = alert.severity().pages();
         if (cause != null
@@ -343,6 +358,7 @@ public final class Delivery {
         mustSendHere &= isPending();
         acceptedSeverity = sent.resolved() ? null : sent.severity();
         opened = !sent.resolved();
+        reopened &= isPending();
         untried = false;
         mayBeOpen = false;
         sentContent = sentHere ? sent.content() : null;

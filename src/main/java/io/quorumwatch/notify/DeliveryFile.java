@@ -120,6 +120,8 @@ final class DeliveryFile {
                     stored.putIfAbsent("fault_start", stored.nullNode());
                     // Nor do those up to 0.8.0 write this one.
                     stored.putIfAbsent("episode_label", stored.booleanNode(false));
+                    // Nor do those up to 0.13.0 write this one.
+                    stored.putIfAbsent("reasons", MAPPER.valueToTree(PageReasons.NONE));
                 }
                 if (json instanceof ObjectNode line) {
                     // Releases up to 0.10.0 do not write this field.

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Outage;
 import io.quorumwatch.incident.OutageIdentity;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Coordinates delivery between the agents of a fleet. The defaults are those of a single agent. No method may block. */
@@ -24,6 +25,11 @@ public interface DeliveryGate {
     /** Whether no other agent is connected. */
     default boolean isAlone() {
         return true;
+    }
+
+    /** Whether an agent before 0.14.0 is connected. It knows only the first key of a page, and would leave any other open. */
+    default boolean hasOlderAgent() {
+        return false;
     }
 
     /** Returns the identity that the fleet has given this outage, or null. */
@@ -67,6 +73,11 @@ public interface DeliveryGate {
     /** Whether one of the latest receipts with this key has exactly this time. */
     default boolean hasReceipt(String cluster, String key, Instant time) {
         return false;
+    }
+
+    /** Returns the keys of the cluster's receipts. */
+    default Set<String> receiptKeys(String cluster) {
+        return Set.of();
     }
 
     /** Shares a receipt with the fleet. */

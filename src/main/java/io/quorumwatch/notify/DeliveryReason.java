@@ -5,6 +5,7 @@ public enum DeliveryReason implements Reason {
     RESOLVED(Use.SENDS, "The alert has ended."),
     REMINDER(Use.SENDS, "The page is still open after the receiver's repeat-every, and is not acknowledged."),
     RELAPSE(Use.SENDS, "The fault of a recovering page has returned."),
+    FURTHER_REASON(Use.SENDS, "An open page has a new reason, which PagerDuty gets as another alert."),
     RESTORED(Use.SENDS, "The message was due before the agent restarted, or before the receiver's settings changed."),
     NEW_DESTINATION(Use.SENDS, "The receiver has a new URL or routing key, which lacks the open alert."),
     OUT_OF_DATE(Use.SENDS, "The receiver's latest message, from another agent, no longer applies."),

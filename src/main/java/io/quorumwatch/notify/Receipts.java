@@ -91,6 +91,21 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
         return gate.lastDelivery(alert.cluster(), receiver.id() + key(alert.channel(), name));
     }
 
+    /** Returns the rest of each {@linkplain #mark marked} name that has this prefix. */
+    public List<String> marksAfter(Alert alert, String prefix) {
+        String start = receiver.id() + key(alert.channel(), prefix);
+        return gate.receiptKeys(alert.cluster()).stream()
+                .filter(each -> each.startsWith(start))
+                .map(each -> each.substring(start.length()))
+                .sorted()
+                .toList();
+    }
+
+    /** Whether the fleet has resolved the alert's channel since this state of it. */
+    public boolean isResolvedSince(Alert alert) {
+        return !lastMark(alert, RESOLVED).isBefore(alert.content().at());
+    }
+
     public boolean hasMark(Alert alert, String name, Instant time) {
         return gate.hasReceipt(alert.cluster(), receiver.id() + key(alert.channel(), name), time);
     }

@@ -29,14 +29,14 @@ final class UndeliveredPages {
 
     /** Whether the change of the delivery to {@code next} must wait. */
     boolean defers(Delivery delivery, Alert next, ConditionLookup lookup) {
-        return !pages(next) && mustStayOpen(delivery) && LateAlerts.isAlwaysSent(delivery.alert, lookup);
+        return !next.pages() && mustStayOpen(delivery) && LateAlerts.isAlwaysSent(delivery.alert, lookup);
     }
 
     /** Call before the delivery records that its receiver has accepted this alert, from any agent. */
     static void onAccepted(Delivery delivery, Alert sent, long nanos) {
         boolean late =
                 delivery.deferredChange != null || delivery.restored || nanos - delivery.revisedNanos >= LATE.toNanos();
-        if (pages(sent) && delivery.opensOrRaises() && late) {
+        if (sent.pages() && delivery.opensOrRaises() && late) {
             delivery.openUntilNanos = nanos + OPEN_FOR.toNanos();
         }
     }
@@ -56,17 +56,13 @@ final class UndeliveredPages {
     }
 
     private boolean mustStayOpen(Delivery delivery) {
-        return isUndelivered(delivery) || (pages(delivery.alert) && nanos.getAsLong() < delivery.openUntilNanos);
+        return isUndelivered(delivery) || (delivery.alert.pages() && nanos.getAsLong() < delivery.openUntilNanos);
     }
 
     private boolean isUndelivered(Delivery delivery) {
-        return pages(delivery.alert)
+        return delivery.alert.pages()
                 && delivery.isPending()
                 && delivery.opensOrRaises()
                 && nanos.getAsLong() - delivery.revisedNanos < Outbox.RETRY_RESOLVED_FOR.toNanos();
-    }
-
-    private static boolean pages(Alert alert) {
-        return !alert.resolved() && alert.severity().pages();
     }
 }

@@ -17,6 +17,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Sends a recording's incidents through the notifier, and checks what the receivers get. */
@@ -27,6 +28,8 @@ public final class MessagePromises {
 
     /** An incident follows its cluster's health at its next evaluation. */
     private static final Duration EVALUATION = Duration.ofSeconds(2);
+
+    private static final Pattern PARTITION_SYMPTOM = Pattern.compile("quorumwatch/[^/]+/(partition|bond-missing|member-lagging)\\b");
 
     private final Simulation world = new Simulation(1);
     private final List<HealthChange> health = new ArrayList<>();
@@ -75,6 +78,9 @@ public final class MessagePromises {
             }
         }
         world.slack.messages.forEach(message -> check(message, statement(message)));
+        assertThat(world.pagerDuty.messages)
+                .as("the symptoms of a partition share one alert")
+                .noneMatch(message -> PARTITION_SYMPTOM.matcher(message.key()).find());
         plans.forEach(this::checkChat);
         return world.webhook.messages.stream().map(MessagePromises::incident).toList();
     }

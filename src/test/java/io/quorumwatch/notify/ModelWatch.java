@@ -54,6 +54,7 @@ final class ModelWatch {
     private static final int PENDING_SECONDS = 3;
     private static final Topic OUTAGE = new Topic(Outage.CONDITION, null);
     private static final Topic LESSER_PAGE = new Topic("crash-loop", "m2");
+    private static final Topic SECOND_REASON = new Topic("crash-loop", "m1");
     private static final Topic WARNING = new Topic("certificate-expiring", "m2");
 
     private final String cluster;
@@ -84,7 +85,7 @@ final class ModelWatch {
     }
 
     /** Evaluates one second, and returns whether the observation has changed. */
-    boolean evaluate(Sight seen, boolean lesserPage, boolean warning, Instant now) {
+    boolean evaluate(Sight seen, boolean lesserPage, boolean secondReason, boolean warning, Instant now) {
         if (now.isBefore(readyAt)) {
             return false;
         }
@@ -102,6 +103,7 @@ final class ModelWatch {
                     now);
         }
         track(LESSER_PAGE, lesserPage && seen != Sight.UNSEEN, Severity.PAGE, PENDING_SECONDS, now);
+        track(SECOND_REASON, secondReason && seen != Sight.UNSEEN, Severity.PAGE, PENDING_SECONDS, now);
         track(WARNING, warning && seen != Sight.UNSEEN, Severity.WARNING, PENDING_SECONDS, now);
         int pending = seen == Sight.UNSEEN ? UNSEEN_PENDING_SECONDS : OUTAGE_PENDING_SECONDS;
         track(OUTAGE, seen != Sight.SERVING, Severity.PAGE, pending, now);

@@ -123,6 +123,55 @@ class PagingCasesTest {
         assertThat(receivers.alertmanager.open()).isEmpty();
     }
 
+    @Test
+    void aRestartedAgentWhoseClockIsBehindEndsNoAlert() {
+        begin(new Layout(1, 1, false, false, 20, Duration.ofMinutes(-10), Duration.ZERO));
+        world.beginOutage(C0);
+        world.run(60);
+        receivers.alertmanager.skipNews();
+
+        receivers.agent().link.latency = () -> new Latency(0, 8000);
+        world.agents.get(0).kill();
+        world.agents.get(0).start();
+        world.run(120);
+
+        assertThat(receivers.alertmanager.open()).hasSize(1);
+        assertThat(receivers.alertmanager.messages)
+                .filteredOn(each -> each.key().contains("outage_start"))
+                .allMatch(each -> each.severity() == Severity.PAGE);
+    }
+
+    @Test
+    void lostSightThatFollowsAnUnsentResolutionPagesNobodyOnceItHasEnded() {
+        begin(1, 1, false, false);
+        world.beginOutage(C0);
+        world.run(60);
+        ModelAgent agent = world.agents.get(0);
+        agent.notifier.link.cut = true;
+        world.repair();
+        world.run(ModelWatch.RECOVERY_SECONDS + 5);
+        agent.blind = true;
+        world.run(ModelWatch.UNSEEN_PENDING_SECONDS + 30);
+        receivers.slack.skipNews();
+
+        agent.blind = false;
+        agent.notifier.link.cut = false;
+        world.run(120);
+
+        assertThat(receivers.slack.news()).contains("c0 resolved").doesNotContain("c0 page");
+    }
+
+    @Test
+    void aFleetWithAnOlderAgentKeepsToTheFirstKey() {
+        begin(1, 2, true, true);
+        world.beginLesserPage(C0, world.agents);
+        world.run(60);
+        world.beginSecondReason(C0);
+        world.run(120);
+
+        assertThat(receivers.pagerDuty.messages).extracting(Message::key).containsOnly("a quorumwatch/c0");
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1000, 1500, 2900})
     void anAgentWhoseClockIsSlightlyAheadResolvesOnTime(int aheadMillis) {

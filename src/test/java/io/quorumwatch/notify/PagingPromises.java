@@ -137,6 +137,17 @@ final class PagingPromises {
         }
     }
 
+    /** The person has acknowledged the first page. A fleet with an older agent keeps to the first key. */
+    void checkSecondReason(String cluster, Instant since) {
+        ModelReceiver pagerDuty = receivers.pagerDuty;
+        if (world.working().contains(pagerDuty)) {
+            int expected = world.layout.releasedPeer() ? 0 : 1;
+            int wakeUps = wakeUps(pagerDuty, cluster, since).size();
+            check(wakeUps == expected, cluster, "the second reason woke " + wakeUps + " times");
+            check(pages(pagerDuty, cluster).count() > expected, cluster, "the first page was closed");
+        }
+    }
+
     /** The person is woken at most this often through the pager. */
     void checkWakeUps(ModelReceiver pager, String cluster, Instant since, int max) {
         int wakeUps = wakeUps(pager, cluster, since).size();

@@ -89,6 +89,7 @@ final class PagingWorld {
 
     private final Set<String> down = new HashSet<>();
     private final Set<String> lesser = new HashSet<>();
+    private final Set<String> second = new HashSet<>();
     private final Set<String> warning = new HashSet<>();
     private final List<String> history = new ArrayList<>();
     private final Instant start;
@@ -112,8 +113,6 @@ final class PagingWorld {
         person = new OnCallPerson(simulation);
         int released = layout.releasedPeer() ? random.nextInt(layout.agents()) : -1;
         String release = "0.13.0";
-        // Without this draw, the seeds that PagingWorldTest lists as regressions would get other worlds.
-        var unused = random.nextBoolean();
         agents = IntStream.range(0, layout.agents())
                 .mapToObj(i -> newAgent(simulation.agents.get(i), i == released ? release : "0.14.0"))
                 .toList();
@@ -184,6 +183,10 @@ final class PagingWorld {
         return lesser.contains(cluster) && witnesses.contains(agent);
     }
 
+    boolean showsSecondReason(String cluster, ModelAgent agent) {
+        return second.contains(cluster) && witnesses.contains(agent);
+    }
+
     boolean showsWarning(String cluster) {
         return warning.contains(cluster);
     }
@@ -213,6 +216,12 @@ final class PagingWorld {
         failing.forEach(each -> faults.add(new Fault(each, FaultKind.LESSER_PAGE, now(), Instant.MAX)));
     }
 
+    /** Another member of these clusters fails during their lesser page, which the same agents can see. */
+    void beginSecondReason(List<String> failing) {
+        note("second reason to page for " + failing);
+        second.addAll(failing);
+    }
+
     /** Begins a fault that only warns, and that no grace delays. */
     void beginWarning(List<String> failing) {
         note("warning of " + failing);
@@ -237,6 +246,7 @@ final class PagingWorld {
         agents.forEach(agent -> agent.blind = false);
         down.clear();
         lesser.clear();
+        second.clear();
         warning.clear();
         faults.replaceAll(each -> new Fault(
                 each.cluster(), each.kind(), each.from(), each.until().equals(Instant.MAX) ? now() : each.until()));

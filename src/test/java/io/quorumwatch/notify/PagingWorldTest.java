@@ -47,17 +47,24 @@ class PagingWorldTest {
     /** Seed 55 draws a fleet with more than 20 clusters. The others are regressions. */
     private static final int[] FURTHER_SEEDS = {55, 158, 166};
 
-    /** A regression with the receivers that it draws: independent agents share a slow Alertmanager. */
-    private static final int SLOW_ALERTMANAGER_SEED = 442;
+    /**
+     * Regressions with the receivers that they draw. In 50, an agent with a wrong clock restarts during an outage. In 298 and 323, an agent
+     * is isolated while it still has a resolution to send. In 442, independent agents share a slow Alertmanager.
+     */
+    private static final int[] DRAWN_REGRESSIONS = {50, 298, 323, 442};
 
     private Random random;
+
+    /** Draws what was added after the regressions were found, so that their seeds keep their worlds. */
+    private Random laterDraws;
+
     private PagingWorld world;
     private PagingPromises promises;
 
     static IntStream seeds() {
         String chosen = System.getProperty("seed");
         return chosen == null
-                ? Stream.of(Seeds.first(8), IntStream.of(FURTHER_SEEDS), IntStream.of(SLOW_ALERTMANAGER_SEED))
+                ? Stream.of(Seeds.first(8), IntStream.of(FURTHER_SEEDS), IntStream.of(DRAWN_REGRESSIONS))
                         .flatMapToInt(each -> each)
                         .distinct()
                 : Stream.of(chosen.split(",")).mapToInt(Integer::parseInt);
@@ -107,6 +114,7 @@ class PagingWorldTest {
         if (settings.nextBoolean()) {
             world.useHeartbeat();
         }
+        laterDraws = settings;
     }
 
     /** Half of the worlds have one fault of their receivers for the whole run. */
@@ -179,8 +187,22 @@ class PagingWorldTest {
         world.run(settlingSeconds());
         if (seenByAll || !world.layout.fleet()) {
             failing.forEach(cluster -> promises.checkLastingLesserPage(cluster, since));
+            if (laterDraws.nextBoolean()) {
+                secondReason(failing);
+            }
         }
         silencePages();
+    }
+
+    /** The person has acknowledged the page in PagerDuty, and may have silenced it too. */
+    private void secondReason(List<String> failing) {
+        if (laterDraws.nextBoolean()) {
+            silencePages();
+        }
+        Instant since = world.now();
+        world.beginSecondReason(failing);
+        world.run(settlingSeconds());
+        failing.forEach(cluster -> promises.checkSecondReason(cluster, since));
     }
 
     private void lastingWarning() {

@@ -32,6 +32,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -271,6 +272,14 @@ final class SimulatedAgent
     public boolean hasReceipt(String cluster, String key, Instant time) {
         List<Object> receipt = List.of(List.of(cluster, key), time);
         return ownReceiptTimes.contains(receipt) || world.receiptTimes.contains(receipt);
+    }
+
+    @Override
+    public Set<String> receiptKeys(String cluster) {
+        return Stream.concat(ownReceipts.keySet().stream(), world.receipts.keySet().stream())
+                .filter(each -> each.get(0).equals(cluster))
+                .map(each -> each.get(1))
+                .collect(Collectors.toSet());
     }
 
     @Override

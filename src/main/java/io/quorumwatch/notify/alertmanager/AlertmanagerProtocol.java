@@ -230,19 +230,37 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         restored.holdAfterLongPause();
     }
 
+    @Override
+    public @Nullable Future<?> lookUp(Notification notification, Destination destination) {
+        Set<Delivery> batch = notification.alerts().keySet();
+        List<Future<?>> lookups = new ArrayList<>();
+        if (mayEndOpenAlert(batch)) {
+            lookups.add(readClock(destination));
+        }
+        if (needsActiveAlerts(batch)) {
+            lookups.add(readActiveAlerts(destination));
+        }
+        return lookups.isEmpty() ? null : Future.join(lookups);
+    }
+
+    /** If this agent's clock is far behind, its first request would end the alerts that it continues. A page that nobody has sent never waits. */
+    private boolean mayEndOpenAlert(Set<Delivery> batch) {
+        return !clockRead
+                && batch.stream().anyMatch(each -> each.isOpened() && !each.alert().resolved())
+                && batch.stream().noneMatch(each -> isNewPage(each) && !each.isOpened());
+    }
+
     /**
      * Independent agents share their labels, so what one repeats can overwrite what the other has sent since. Neither a new page nor a retry
      * waits for the list. Without it, everything is sent: a needless page is better than a lost page or resolution.
      */
-    @Override
-    public @Nullable Future<?> lookUp(Notification notification, Destination destination) {
-        Set<Delivery> batch = notification.alerts().keySet();
-        boolean mayOverwrite = batch.stream().anyMatch(each -> isAcceptedEnd(each) || restored.isUnconfirmed(each));
-        if (!mayOverwrite
-                || outbox.attempts().isFailing()
-                || batch.stream().anyMatch(AlertmanagerProtocol::isNewPage)) {
-            return null;
-        }
+    private boolean needsActiveAlerts(Set<Delivery> batch) {
+        return batch.stream().anyMatch(each -> isAcceptedEnd(each) || restored.isUnconfirmed(each))
+                && !outbox.attempts().isFailing()
+                && batch.stream().noneMatch(AlertmanagerProtocol::isNewPage);
+    }
+
+    private Future<?> readActiveAlerts(Destination destination) {
         return ActiveAlerts.read(transport, destination).onSuccess(active -> {
             restored.update(active);
             table.all().stream()
@@ -342,19 +360,23 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     @Override
     public void probed(Destination destination) {
         if (!clockRead) {
-            long began = shared.nanos();
-            var unused = transport.head(destination).onSuccess(response -> {
-                clockRead = true;
-                boolean misdated = observeClock(response, Duration.ofNanos(shared.nanos() - began));
-                if (misdated) {
-                    repeatAll();
-                }
-            });
+            var unused = readClock(destination);
         }
+    }
+
+    private Future<?> readClock(Destination destination) {
+        long began = shared.nanos();
+        return transport.head(destination).onSuccess(response -> {
+            boolean misdated = observeClock(response, Duration.ofNanos(shared.nanos() - began));
+            if (misdated) {
+                repeatAll();
+            }
+        });
     }
 
     /** Takes the date of a response. Returns whether the alerts that were sent so far have times by the wrong clock. */
     private boolean observeClock(Transport.Response response, Duration roundTrip) {
+        clockRead = true;
         return receiverClock.observe(response.date(), roundTrip) && shared.nanos() >= nextClockCorrectionNanos;
     }
 

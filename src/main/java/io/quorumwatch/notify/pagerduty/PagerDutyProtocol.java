@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** PagerDuty keeps an alert open under its key until that is resolved. It gets a trigger, its {@link Updates} and {@link Repeats}, and a resolution. */
+/** PagerDuty keeps an alert open under its key until that is resolved. It gets a trigger, its {@link Updates} and {@link Repeats}, and a resolution. A page can add {@link FurtherAlerts}. */
 final class PagerDutyProtocol extends SequentialProtocol {
 
     /** Begins the slot of a resolution that PagerDuty has not accepted when the next outage alert opens. */
@@ -30,6 +30,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
 
     private final CrossedRequests crossed = new CrossedRequests();
     private final KeyReceipts keyReceipts;
+    private final FurtherAlerts further;
     private final Updates updates;
     private final Repeats repeats;
     private @Nullable Destination destination;
@@ -37,6 +38,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
     PagerDutyProtocol(Outbox outbox, Transport transport) {
         super(outbox);
         keyReceipts = new KeyReceipts(receipts);
+        further = new FurtherAlerts(outbox, keyReceipts);
         updates = new Updates(table);
         repeats = new Repeats(outbox, transport, crossed);
     }
@@ -100,11 +102,12 @@ final class PagerDutyProtocol extends SequentialProtocol {
 
     @Override
     public void apply(Delivery delivery, Alert next) {
-        table.set(delivery, next);
+        table.set(delivery, further.continuing(delivery, next));
+        further.review(delivery);
         updates.reviseIfDue(delivery);
         for (Delivery each : table.of(next.alias())) {
-            if (each.isRetired() && each.alert().channel().equals(next.channel())) {
-                table.set(each, next.withOutageStart(each.alert().outageStart()));
+            if (each.isRetired() && each.alert().channel().equals(next.channel()) && !endsFurtherAlert(each.alert())) {
+                table.set(each, further.continuing(each, next.withOutageStart(each.alert().outageStart())));
             }
         }
     }
@@ -126,6 +129,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
                 each.sendFor(DeliveryReason.REPEAT);
             }
         }
+        further.reviewAll();
         updates.reviseAll();
     }
 
@@ -145,10 +149,16 @@ final class PagerDutyProtocol extends SequentialProtocol {
         if (sentHere) {
             keyReceipts.add(sent);
         }
-        if (!isReplaced(sent)) {
+        further.arrived(delivery, sent);
+        if (!isReplaced(sent) && !endsFurtherAlert(sent)) {
             super.record(delivery, sent, sentHere);
         }
         repeats.accepted(sent);
+    }
+
+    /** The first key of a page has the resolution that counts for the channel. */
+    private static boolean endsFurtherAlert(Alert alert) {
+        return alert.resolved() && alert.reasons().key() != null;
     }
 
     /** The end of an outage alert says nothing about its channel once a later one is open under another key. */
@@ -170,6 +180,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
     public boolean failed(Notification notification, Scope scope, String reason) {
         if (scope == Scope.UNCERTAIN) {
             recordRequest(notification);
+            notification.alerts().forEach(further::mayHaveArrived);
         }
         return super.failed(notification, scope, reason);
     }

@@ -68,10 +68,10 @@ final class Repeats {
 
     /** Identifies a page among those of one receiver. */
     private record Key(
-            String alias, Channel channel, @Nullable Instant outageStart) {
+            String alias, Channel channel, @Nullable Instant outageStart, @Nullable String reason) {
 
         static Key of(Alert alert) {
-            return new Key(alert.alias(), alert.channel(), alert.outageStart());
+            return new Key(alert.alias(), alert.channel(), alert.outageStart(), alert.reasons().key());
         }
     }
 
@@ -100,7 +100,7 @@ final class Repeats {
 
     /** Starts or ends the repeats of an alert that PagerDuty has accepted from any agent. */
     void accepted(Alert sent) {
-        if (isPage(sent)) {
+        if (sent.pages()) {
             schedules.computeIfAbsent(Key.of(sent), key -> schedule(sent, true));
         } else {
             schedules.remove(Key.of(sent));
@@ -117,7 +117,7 @@ final class Repeats {
             return;
         }
         List<Delivery> pages = outbox.table().all().stream()
-                .filter(each -> each.isOpened() && !each.isRetired() && isPage(each.alert()))
+                .filter(each -> each.isOpened() && !each.isRetired() && each.alert().pages())
                 .toList();
         schedules
                 .keySet()
@@ -220,9 +220,5 @@ final class Repeats {
         if (error == null) {
             outbox.receipts().mark(page, REPEATED, schedule.sentAt);
         }
-    }
-
-    private static boolean isPage(Alert alert) {
-        return !alert.resolved() && alert.severity().pages();
     }
 }
