@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -107,8 +106,7 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
 
     /** The description, the note and the first step. */
     private static String advice(String key, RuleSet rules, String note) {
-        String first = Objects.requireNonNullElse(CauseGuide.firstStep(rules.plan(), key), "");
-        return sentences(rules.plan().text().description(key, null) + note, first);
+        return sentences(rules.plan().text().description(key, null) + note, CauseGuide.firstStep(rules.plan(), key));
     }
 
     private static Text text(String key, RuleSet rules) {

@@ -53,10 +53,6 @@ public final class RunbookPage {
         return users;
     }
 
-    private static String firstStep(String key, RuleSet rules) {
-        return Objects.requireNonNullElse(CauseGuide.firstStep(rules.plan(), key), rules.whereToLook());
-    }
-
     static String causeSummary(String key, RuleSet rules) {
         return capitalised(sentence(CauseGuide.summary(
                 rules.plan(), Objects.requireNonNull(runbook(rules).cause(key)))));
@@ -114,7 +110,7 @@ public final class RunbookPage {
                 users,
                 rules -> capitalised(sentence(rules.plan().text().summary(key, null))) + " "
                         + rules.plan().text().description(key, null));
-        item("First step", users, rules -> firstStep(key, rules));
+        item("First step", users, rules -> CauseGuide.firstStep(rules.plan(), key));
         item(
                 "Severity",
                 users,
@@ -144,7 +140,7 @@ public final class RunbookPage {
                 users,
                 rules -> CauseGuide.remediesOf(rules.plan(), key).stream()
                         .flatMap(remedy -> CauseGuide.steps(rules.plan(), remedy).stream())
-                        .filter(step -> !step.equals(firstStep(key, rules)))
+                        .filter(step -> !step.equals(CauseGuide.firstStep(rules.plan(), key)))
                         .toList());
     }
 

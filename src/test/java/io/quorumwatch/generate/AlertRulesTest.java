@@ -6,9 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.incident.diagnosis.CauseGuide;
-import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 class AlertRulesTest {
@@ -35,18 +35,31 @@ class AlertRulesTest {
                         .toArray(String[]::new));
     }
 
-    /** The listed ones have no step that is safe without the incident's evidence, so their alerts only refer to {@code explain}. */
     @Test
-    void noFurtherConditionLacksAStep() {
-        Set<String> lacking = new TreeSet<>();
-        Scope.builtIn().byCondition().forEach((condition, users) -> {
-            if (users.stream().anyMatch(rules -> CauseGuide.firstStep(rules.plan(), condition) == null)) {
-                lacking.add(condition);
-            }
-        });
+    void everyAlertHasAStep() {
+        for (RuleSet rules : Scope.builtIn().ruleSets()) {
+            rules.plan()
+                    .enabled()
+                    .forEach(condition -> assertThat(CauseGuide.firstStep(rules.plan(), condition.key()))
+                            .as(condition.key())
+                            .isNotBlank()
+                            .doesNotContain("{member}", "{detail."));
+        }
+    }
 
-        assertThat(lacking).isSubsetOf("""
-                apply-stalled corruption-alarm database-full database-quota-low history-lost own-cluster postgres-stopped revision-diverged""".split("\\s"));
+    /** etcd's NOSPACE alarm must not be disarmed while its data is in doubt. */
+    @ParameterizedTest
+    @CsvSource({
+        "QuorumwatchHistoryLost, stop the clients that write",
+        "QuorumwatchDatabaseFull, Check that the disks have room",
+        "QuorumwatchClientCheckFailing, and look for errors"
+    })
+    void aRemedyWithAlternativesGivesOnlyWhatIsSafeWithoutEvidence(String alert, String step) {
+        assertThat(rule(AlertRules.yaml(Scope.builtIn(), null), alert)
+                        .at("/annotations/description")
+                        .asText())
+                .contains(step)
+                .doesNotContain("alarm disarm", "restore a backup");
     }
 
     @Test

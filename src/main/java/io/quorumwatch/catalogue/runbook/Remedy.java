@@ -74,6 +74,11 @@ public record Remedy(
         return Stream.concat(actions.stream(), then.stream()).toList();
     }
 
+    /** Whether it declares its actions, and none of them changes anything. */
+    public boolean onlyInspects() {
+        return !actions.isEmpty() && allActions().stream().allMatch(ActionSpec::inspects);
+    }
+
     public boolean isConditional() {
         return !requires.isEmpty() || !unless.isEmpty();
     }

@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -75,24 +76,38 @@ public final class CauseGuide {
     }
 
     /**
-     * What to do about a condition without knowing anything else: its first step, or else its remedy. Null if there is none that is
-     * always safe, which excludes a remedy with alternatives and a restart that the profile warns about.
+     * What to do about a condition without knowing anything else. That is its first step, or else as much of its remedy as is safe whatever
+     * the evidence, or else the step for an unknown cause.
      */
-    public static @Nullable String firstStep(WatchPlan plan, String condition) {
+    public static String firstStep(WatchPlan plan, String condition) {
         Map<String, List<Remedy>> remedies = Runbook.of(plan.catalogue()).remedies();
         String key = Stream.concat(Stream.of(condition + Runbook.FIRST), remediesOf(plan, condition).stream())
                 .filter(remedies::containsKey)
                 .findFirst()
                 .orElse(condition);
         List<Remedy> alternatives = whenProven(remedies.getOrDefault(key, List.of()));
-        if (alternatives.size() != 1) {
-            return null;
+        boolean warnsOfRestarts = !key.endsWith(Runbook.FIRST) && remedies.containsKey(Runbook.RESTART_WARNING);
+        Remedy safe = alternatives.size() == 1
+                        && !(warnsOfRestarts && alternatives.get(0).mayRestart())
+                ? alternatives.get(0)
+                : safeBeginning(alternatives, condition);
+        Remedy step = safe != null
+                ? safe
+                : Objects.requireNonNull(remedies.get(Cause.UNKNOWN)).get(0).firstStep();
+        return example(plan).render(key, step.template());
+    }
+
+    /** Begins the alternative that needs no other evidence. If an earlier one may apply instead, it must change nothing. */
+    private static @Nullable Remedy safeBeginning(List<Remedy> alternatives, String condition) {
+        for (Remedy each : alternatives) {
+            if (each.unless().isEmpty() && each.requires().stream().allMatch(condition::equals)) {
+                Remedy first = each.firstStep();
+                boolean safe = each.equals(alternatives.get(0)) || first.onlyInspects();
+                boolean quotesEvidence = first.template().contains("{detail.");
+                return safe && !quotesEvidence && !first.destructive() && !first.mayRestart() ? first : null;
+            }
         }
-        String step = example(plan).render(key, alternatives.get(0).template());
-        boolean needsWarning = !key.endsWith(Runbook.FIRST)
-                && remedies.containsKey(Runbook.RESTART_WARNING)
-                && alternatives.get(0).mayRestart();
-        return needsWarning ? null : step;
+        return null;
     }
 
     /** A plan with the default thresholds, for a cluster of one member with this name. */
