@@ -56,7 +56,9 @@ public final class AlertText {
             return key;
         }
         String whole = key + "/" + reason;
-        return whole.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES ? whole : key + "/" + Signature.fingerprint(reason);
+        return whole.getBytes(StandardCharsets.UTF_8).length <= MAX_KEY_BYTES
+                ? whole
+                : key + "/" + Signature.fingerprint(reason);
     }
 
     /** Returns the part of the deduplication key that holds {@code notify.labels}, such as {@code /env=prod,site=eu}; empty without any. */

@@ -261,7 +261,10 @@ public final class Delivery {
 
     /** Whether its message would open the alert at the receiver, or raise its severity. */
     public boolean opensOrRaises() {
-        return !opened || reopened || alert.reasons().opensKey() || (acceptedSeverity != null && alert.severity().compareTo(acceptedSeverity) > 0);
+        return !opened
+                || reopened
+                || alert.reasons().opensKey()
+                || (acceptedSeverity != null && alert.severity().compareTo(acceptedSeverity) > 0);
     }
 
     /** Starts and stops the wait of each difference. Call it whenever the alert has changed. */

@@ -102,7 +102,10 @@ public final class LateAlerts {
     private Hold advanceForOwnFailure(HoldTimer timer, Alert alert) {
         Long connected = timer.firstConnection(shared.nanos(), attempts.succeededNanos());
         boolean expired = connected != null && shared.nanos() - connected >= RECEIVER_RETRY.toNanos();
-        return expired || leading(alert).filter(alert.reasons()::mayOpenKeyFor).anyMatch(each -> shared.isFailureConfirmed(receiver, each))
+        return expired
+                        || leading(alert)
+                                .filter(alert.reasons()::mayOpenKeyFor)
+                                .anyMatch(each -> shared.isFailureConfirmed(receiver, each))
                 ? Hold.NONE
                 : Hold.UNCONFIRMED;
     }

@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
  * @param current false once it only waits for its recovery period, unless it needs a person even then
  */
 public record PageFault(
-        IncidentCondition condition, List<RankedCause> causes, List<String> members, List<String> suspects, boolean risksData, boolean current) {
+        IncidentCondition condition,
+        List<RankedCause> causes,
+        List<String> members,
+        List<String> suspects,
+        boolean risksData,
+        boolean current) {
 
     private static final String CONDITION = "CONDITION:";
     private static final String TOPIC = "TOPIC:";
@@ -34,17 +39,26 @@ public record PageFault(
     /** Returns the alert's faults in an order on which agents agree, the oldest first. */
     public static List<PageFault> of(Alert alert, ConditionLookup lookup) {
         Incident content = alert.content();
-        Set<String> risks = lookup.summarize(content, summary -> summary.dataConditions().collect(Collectors.toSet()), Set::of);
+        Set<String> risks =
+                lookup.summarize(content, summary -> summary.dataConditions().collect(Collectors.toSet()), Set::of);
         return content.conditions().stream()
                 .filter(each -> each.unplanned() && !Outages.isOutage(each))
                 .sorted(Comparator.comparing(IncidentCondition::since).thenComparing(IncidentCondition::topic))
                 .map(each -> {
                     List<RankedCause> causes = content.causes().stream()
-                            .filter(cause -> !cause.cause().equals(RankedCause.UNKNOWN) && cause.explains().contains(each.condition()))
+                            .filter(cause -> !cause.cause().equals(RankedCause.UNKNOWN)
+                                    && cause.explains().contains(each.condition()))
                             .toList();
                     boolean risk = risks.contains(each.condition());
-                    boolean current = !each.recovering() || each.flapping() || risk || lookup.audience(each) == Audience.SECURITY;
-                    return new PageFault(each, causes, failedMembers(each, causes, alert.news()), suspects(causes, content.impact()), risk, current);
+                    boolean current =
+                            !each.recovering() || each.flapping() || risk || lookup.audience(each) == Audience.SECURITY;
+                    return new PageFault(
+                            each,
+                            causes,
+                            failedMembers(each, causes, alert.news()),
+                            suspects(causes, content.impact()),
+                            risk,
+                            current);
                 })
                 .toList();
     }
@@ -64,13 +78,16 @@ public record PageFault(
         Stream<String> failing = impact != null && impact.service() == Impact.Service.SERVING
                 ? impact.members().keySet().stream()
                 : Stream.empty();
-        return Stream.concat(causes.stream().flatMap(cause -> cause.subjects().stream()), failing).toList();
+        return Stream.concat(causes.stream().flatMap(cause -> cause.subjects().stream()), failing)
+                .toList();
     }
 
     private static boolean concerns(IncidentCondition condition, String member) {
         String subject = condition.subject();
         Link link = Link.parse(subject);
-        return subject == null || subject.equals(member) || (link != null && link.ends().contains(member));
+        return subject == null
+                || subject.equals(member)
+                || (link != null && link.ends().contains(member));
     }
 
     /** Returns the traits of what recent messages have reported, for a page of which nothing else is on record. */
@@ -78,8 +95,10 @@ public record PageFault(
         // The statements do not pair a cause with its members.
         Stream<String> topics = earlier(news, Statement.CAUSE)
                 .flatMap(cause -> earlier(news, Statement.MEMBER)
-                        .map(member -> TOPIC + PageReasons.keyOf(Statement.subjectOf(cause), Statement.subjectOf(member))));
-        return Stream.concat(topics, TRAITS.stream().flatMap(kind -> earlier(news, kind))).toList();
+                        .map(member ->
+                                TOPIC + PageReasons.keyOf(Statement.subjectOf(cause), Statement.subjectOf(member))));
+        return Stream.concat(topics, TRAITS.stream().flatMap(kind -> earlier(news, kind)))
+                .toList();
     }
 
     private static Stream<String> earlier(News news, Statement kind) {
@@ -91,7 +110,8 @@ public record PageFault(
         Stream<String> ofPage = Stream.concat(
                 Stream.of(CONDITION + condition.condition(), TOPIC + ownKey()),
                 causes.stream().map(cause -> Statement.CAUSE.key(cause.cause())));
-        Stream<String> subject = Stream.ofNullable(condition.subject()).filter(each -> pages() && Link.parse(each) == null);
+        Stream<String> subject =
+                Stream.ofNullable(condition.subject()).filter(each -> pages() && Link.parse(each) == null);
         return Stream.of(
                         ofPage.filter(each -> pages()),
                         Stream.concat(subject, members.stream()).map(Statement.MEMBER::key),

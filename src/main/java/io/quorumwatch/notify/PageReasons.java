@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param keys those that may be open, oldest first
  * @param key the one under which the alert is sent now; null for the page's first key
  */
-public record PageReasons(Set<String> sent, List<String> keys, @Nullable String key) {
+public record PageReasons(
+        Set<String> sent, List<String> keys, @Nullable String key) {
 
     public static final PageReasons NONE = new PageReasons(Set.of(), List.of(), null);
 
@@ -49,8 +50,12 @@ public record PageReasons(Set<String> sent, List<String> keys, @Nullable String 
 
     /** Returns the state after a trigger with these faults has opened this key, or the first if it is null. */
     public PageReasons triggered(@Nullable String opened, List<PageFault> faults) {
-        return listing(opened).adding(List.of(TRIGGERED + (opened == null ? "" : opened)))
-                .adding(faults.stream().flatMap(each -> each.suspects().stream()).map(Statement.MEMBER::key).toList())
+        return listing(opened)
+                .adding(List.of(TRIGGERED + (opened == null ? "" : opened)))
+                .adding(faults.stream()
+                        .flatMap(each -> each.suspects().stream())
+                        .map(Statement.MEMBER::key)
+                        .toList())
                 .including(faults);
     }
 
@@ -65,7 +70,10 @@ public record PageReasons(Set<String> sent, List<String> keys, @Nullable String 
 
     /** Notes that this key must be resolved. */
     public PageReasons listing(@Nullable String open) {
-        return new PageReasons(sent, Stream.concat(keys.stream(), Stream.ofNullable(open)).distinct().toList(), key);
+        return new PageReasons(
+                sent,
+                Stream.concat(keys.stream(), Stream.ofNullable(open)).distinct().toList(),
+                key);
     }
 
     public PageReasons sendingUnder(@Nullable String next) {
@@ -80,6 +88,7 @@ public record PageReasons(Set<String> sent, List<String> keys, @Nullable String 
     /** Returns the state once the further keys have resolutions of their own. */
     public PageReasons withoutKeys() {
         Set<String> triggers = keys.stream().map(each -> TRIGGERED + each).collect(Collectors.toSet());
-        return new PageReasons(sent.stream().filter(each -> !triggers.contains(each)).collect(Collectors.toSet()), List.of(), null);
+        return new PageReasons(
+                sent.stream().filter(each -> !triggers.contains(each)).collect(Collectors.toSet()), List.of(), null);
     }
 }

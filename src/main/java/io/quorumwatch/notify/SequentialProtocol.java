@@ -165,7 +165,8 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
                 .filter(each -> !delivery.retired && !each.retired && each.alert.resolved())
                 .filter(each -> each.alert.channel().equals(alert.channel())
                         && Objects.equals(each.alert.outageStart(), alert.outageStart())
-                        && Objects.equals(each.alert.reasons().key(), alert.reasons().key()))
+                        && Objects.equals(
+                                each.alert.reasons().key(), alert.reasons().key()))
                 .filter(each -> each.alert.content().at().isBefore(end))
                 .sorted(Comparator.comparing(each -> each.alert.content().at()))
                 .toList();

@@ -34,7 +34,8 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
 
     @Override
     public boolean hasOlderAgent() {
-        return fleet.view().agents().stream().anyMatch(each -> BEFORE_0_14.matcher(each.version()).lookingAt());
+        return fleet.view().agents().stream()
+                .anyMatch(each -> BEFORE_0_14.matcher(each.version()).lookingAt());
     }
 
     @Override

@@ -39,12 +39,14 @@ class FurtherAlertsTest {
 
     private static RankedCause guess(String cause, List<String> subjects, String... explains) {
         List<String> none = List.of();
-        return new RankedCause(cause, Likelihood.VERY_LIKELY, subjects, none, none, none, "Look.", List.of(explains), false);
+        return new RankedCause(
+                cause, Likelihood.VERY_LIKELY, subjects, none, none, none, "Look.", List.of(explains), false);
     }
 
     /** The members of these conditions are proven to crash. */
     private void crash(IncidentCondition... conditions) {
-        List<String> members = Stream.of(conditions).map(IncidentCondition::subject).sorted().toList();
+        List<String> members =
+                Stream.of(conditions).map(IncidentCondition::subject).sorted().toList();
         diagnose(guess("crash-loop", members, "crash-loop").asProven(), conditions);
     }
 
@@ -54,7 +56,9 @@ class FurtherAlertsTest {
     }
 
     private List<String> openKeys() {
-        return world.pagerDuty.open().stream().map(each -> each.json().getString("dedup_key")).toList();
+        return world.pagerDuty.open().stream()
+                .map(each -> each.json().getString("dedup_key"))
+                .toList();
     }
 
     private void assertAllResolve() {
@@ -155,8 +159,17 @@ class FurtherAlertsTest {
         crash(M2_CRASHES);
         world.kill(world.agent());
         for (StoredAlert each : world.agent().loseState()) {
-            world.agent().store(new StoredAlert(each.receiver(), each.source(), each.channel(), each.alert().withReasons(PageReasons.NONE),
-                    each.delivered(), each.opened(), each.destination(), each.retired(), each.expiresAt()));
+            world.agent()
+                    .store(new StoredAlert(
+                            each.receiver(),
+                            each.source(),
+                            each.channel(),
+                            each.alert().withReasons(PageReasons.NONE),
+                            each.delivered(),
+                            each.opened(),
+                            each.destination(),
+                            each.retired(),
+                            each.expiresAt()));
         }
         world.start(world.agent());
         crash(M2_CRASHES, page("crash-loop", "m0"));

@@ -29,7 +29,8 @@ public final class MessagePromises {
     /** An incident follows its cluster's health at its next evaluation. */
     private static final Duration EVALUATION = Duration.ofSeconds(2);
 
-    private static final Pattern PARTITION_SYMPTOM = Pattern.compile("quorumwatch/[^/]+/(partition|bond-missing|member-lagging)\\b");
+    private static final Pattern PARTITION_SYMPTOM =
+            Pattern.compile("quorumwatch/[^/]+/(partition|bond-missing|member-lagging)\\b");
 
     private final Simulation world = new Simulation(1);
     private final List<HealthChange> health = new ArrayList<>();

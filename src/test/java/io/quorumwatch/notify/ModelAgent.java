@@ -142,7 +142,11 @@ final class ModelAgent implements LocalMonitor {
             Incident before = watch.incident();
             Sight sight = blind ? Sight.UNSEEN : world.isDown(cluster) ? Sight.DOWN : Sight.SERVING;
             boolean changed = watch.evaluate(
-                    sight, world.showsLesserPage(cluster, this), world.showsSecondReason(cluster, this), world.showsWarning(cluster), notifier.wall());
+                    sight,
+                    world.showsLesserPage(cluster, this),
+                    world.showsSecondReason(cluster, this),
+                    world.showsWarning(cluster),
+                    notifier.wall());
 
             if (fleet == null) {
                 if (!Objects.equals(before, watch.incident())) {

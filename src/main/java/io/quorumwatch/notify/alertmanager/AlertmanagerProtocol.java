@@ -246,7 +246,8 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     /** If this agent's clock is far behind, its first request would end the alerts that it continues. A page that nobody has sent never waits. */
     private boolean mayEndOpenAlert(Set<Delivery> batch) {
         return !clockRead
-                && batch.stream().anyMatch(each -> each.isOpened() && !each.alert().resolved())
+                && batch.stream()
+                        .anyMatch(each -> each.isOpened() && !each.alert().resolved())
                 && batch.stream().noneMatch(each -> isNewPage(each) && !each.isOpened());
     }
 

@@ -116,7 +116,9 @@ final class FurtherAlerts {
     /** An outage's own alert reports all of on-call's faults. */
     private boolean hasOpenOutage(Alert alert) {
         Delivery outage = table.get(alert.alias(), Channel.OUTAGE.key());
-        return alert.channel().equals(Channel.ON_CALL) && outage != null && !outage.alert().resolved();
+        return alert.channel().equals(Channel.ON_CALL)
+                && outage != null
+                && !outage.alert().resolved();
     }
 
     /**
@@ -128,7 +130,8 @@ final class FurtherAlerts {
         Long triggered = triggeredNanos.get(delivery);
         boolean recent = triggered != null && !hasGathered(triggered);
         return faults.stream()
-                .filter(each -> all || (recent && each.hasReportedCondition(reasons)) || each.furtherKey(reasons) == null)
+                .filter(each ->
+                        all || (recent && each.hasReportedCondition(reasons)) || each.furtherKey(reasons) == null)
                 .toList();
     }
 
@@ -178,7 +181,11 @@ final class FurtherAlerts {
     void mayHaveArrived(Delivery delivery, Alert sent) {
         Alert alert = delivery.alert();
         String key = sent.reasons().key();
-        if (table.contains(delivery) && sent.pages() && alert.pages() && !alert.outage() && !alert.reasons().hasTriggered(key)) {
+        if (table.contains(delivery)
+                && sent.pages()
+                && alert.pages()
+                && !alert.outage()
+                && !alert.reasons().hasTriggered(key)) {
             waitingSinceNanos.remove(delivery);
             triggeredNanos.put(delivery, shared.nanos());
             table.amend(delivery, alert.withReasons(alert.reasons().triggered(key, faults(sent))));

@@ -57,11 +57,13 @@ record KeyReceipts(Receipts receipts) {
     /** Whether the fleet has opened this key in the alert's incident. A person may have closed one that an earlier incident left behind. */
     boolean isOpenInIncident(Alert alert, String reason) {
         Instant openedAt = alert.content().openedAt().truncatedTo(ChronoUnit.MILLIS);
-        return isOpen(alert, reason) && !receipts.lastMark(alert, REASON_TRIGGERED + reason).isBefore(openedAt);
+        return isOpen(alert, reason)
+                && !receipts.lastMark(alert, REASON_TRIGGERED + reason).isBefore(openedAt);
     }
 
     private boolean isOpen(Alert alert, String reason) {
-        return receipts.lastMark(alert, REASON_TRIGGERED + reason).isAfter(receipts.lastMark(alert, REASON_RESOLVED + reason));
+        return receipts.lastMark(alert, REASON_TRIGGERED + reason)
+                .isAfter(receipts.lastMark(alert, REASON_RESOLVED + reason));
     }
 
     private boolean coverReason(Alert alert, String reason) {
@@ -70,7 +72,8 @@ record KeyReceipts(Receipts receipts) {
         }
         // A later trigger makes the resolution obsolete.
         return isOpen(alert, reason)
-                ? receipts.lastMark(alert, REASON_TRIGGERED + reason).isAfter(Instants.later(alert.content().at(), alert.firedAt()))
+                ? receipts.lastMark(alert, REASON_TRIGGERED + reason)
+                        .isAfter(Instants.later(alert.content().at(), alert.firedAt()))
                 : !receipts.lastMark(alert, REASON_RESOLVED + reason).isBefore(alert.firedAt());
     }
 

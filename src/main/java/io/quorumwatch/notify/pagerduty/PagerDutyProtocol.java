@@ -107,7 +107,10 @@ final class PagerDutyProtocol extends SequentialProtocol {
         updates.reviseIfDue(delivery);
         for (Delivery each : table.of(next.alias())) {
             if (each.isRetired() && each.alert().channel().equals(next.channel()) && !endsFurtherAlert(each.alert())) {
-                table.set(each, further.continuing(each, next.withOutageStart(each.alert().outageStart())));
+                table.set(
+                        each,
+                        further.continuing(
+                                each, next.withOutageStart(each.alert().outageStart())));
             }
         }
     }

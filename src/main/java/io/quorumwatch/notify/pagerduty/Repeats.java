@@ -68,10 +68,17 @@ final class Repeats {
 
     /** Identifies a page among those of one receiver. */
     private record Key(
-            String alias, Channel channel, @Nullable Instant outageStart, @Nullable String reason) {
+            String alias,
+            Channel channel,
+            @Nullable Instant outageStart,
+            @Nullable String reason) {
 
         static Key of(Alert alert) {
-            return new Key(alert.alias(), alert.channel(), alert.outageStart(), alert.reasons().key());
+            return new Key(
+                    alert.alias(),
+                    alert.channel(),
+                    alert.outageStart(),
+                    alert.reasons().key());
         }
     }
 
@@ -117,7 +124,8 @@ final class Repeats {
             return;
         }
         List<Delivery> pages = outbox.table().all().stream()
-                .filter(each -> each.isOpened() && !each.isRetired() && each.alert().pages())
+                .filter(each ->
+                        each.isOpened() && !each.isRetired() && each.alert().pages())
                 .toList();
         schedules
                 .keySet()

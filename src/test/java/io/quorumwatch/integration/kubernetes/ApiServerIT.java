@@ -208,9 +208,11 @@ class ApiServerIT {
     }
 
     private static List<String> refusalsOf(GuardedPods pods, String webhook) throws Exception {
-        return pods.send(HttpMethod.GET, "/metrics", "").text()
+        return pods.send(HttpMethod.GET, "/metrics", "")
+                .text()
                 .lines()
-                .filter(line -> line.startsWith("apiserver_admission_webhook_rejection_count") && line.contains(webhook))
+                .filter(line ->
+                        line.startsWith("apiserver_admission_webhook_rejection_count") && line.contains(webhook))
                 .toList();
     }
 

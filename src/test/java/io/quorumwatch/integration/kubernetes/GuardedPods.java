@@ -98,7 +98,9 @@ final class GuardedPods implements AutoCloseable {
                 .filter(JsonNode::isObject)
                 .map(object -> {
                     object.path("webhooks").forEach(webhook -> {
-                        String path = webhook.at("/clientConfig/service/path").asText().replace("/enforce", "");
+                        String path = webhook.at("/clientConfig/service/path")
+                                .asText()
+                                .replace("/enforce", "");
                         ((ObjectNode) webhook)
                                 .putObject("clientConfig")
                                 .put("url", "https://127.0.0.1:" + guardPort + path)
