@@ -73,7 +73,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the applied index of a member has not moved{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member's applied index is below its commit index and does not advance. Requests to it time out. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member's applied index is below its commit index and does not advance. Requests to it time out. Read the end of the log of the member on its host, and look for errors. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchArchiveBehind
         expr: quorumwatch:condition_firing:alerting{condition="archive-behind"}
         labels:
@@ -389,7 +389,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: etcd rejects writes: the CORRUPT alarm is armed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A consistency check found different data on one member. Writes fail until the alarm is disarmed. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A consistency check found different data on one member. Writes fail until the alarm is disarmed. Keep every member's data, and compare their hashes as the full procedure shows. Do not disarm the alarm until they agree. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchCrashLoop
         expr: quorumwatch:condition_firing:alerting{condition="crash-loop"}
         labels:
@@ -424,7 +424,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: etcd rejects writes: the database has reached its quota or the NOSPACE alarm is armed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Writes fail until the database is below its quota and the alarm is disarmed. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Writes fail until the database is below its quota and the alarm is disarmed. Check that the disks have room (`df`), then raise the quota as the full procedure shows. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDatabaseGrowing
         expr: quorumwatch:condition_firing:alerting{condition="database-growing"}
         labels:
@@ -438,7 +438,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the database is close to its quota{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The database uses more than 95 % of its quota. Writes are rejected once it reaches the quota. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The database uses more than 95 % of its quota. Writes are rejected once it reaches the quota. This text quotes default thresholds; the cluster's may differ. Check the database sizes with `etcdctl endpoint status --cluster -w table`, and raise --quota-backend-bytes if they are expected. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDatabaseWriteFailed
         expr: quorumwatch:condition_firing:alerting{condition="database-write-failed"}
         labels:
@@ -466,7 +466,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member cannot discover its peers{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member has found no peer 2 minutes after starting, or has logged that it could not bootstrap the routing table. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member has found no peer 2 minutes after starting, or has logged that it could not bootstrap the routing table. Read the end of the log of the member on its host, and look for errors. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchElectionFruitless
         expr: quorumwatch:condition_firing:alerting{condition="election-fruitless"}
         labels:
@@ -606,7 +606,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the cluster restarted without some of its committed data{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: After a restart, the leader and a majority have a lower commit index than before. They were started with empty data directories or restored from a snapshot. The condition resolves when the old index is reached, or after 15 minutes; that does not mean that the data is back. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: After a restart, the leader and a majority have a lower commit index than before. They were started with empty data directories or restored from a snapshot. The condition resolves when the old index is reached, or after 15 minutes; that does not mean that the data is back. Unless you restored it on purpose, stop the clients that write and keep all data of every member, old and new. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchHistoryRewritten
         expr: quorumwatch:condition_firing:alerting{condition="history-rewritten"}
         labels:
@@ -753,7 +753,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: a member reports that it is not ready{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: A member responds, but reports that it cannot serve requests. The incident quotes its response. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: A member responds, but reports that it cannot serve requests. The incident quotes its response. This text quotes default thresholds; the cluster's may differ. Read the end of the log of the member on its host, and look for errors. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMemberUnstable
         expr: quorumwatch:condition_firing:alerting{condition="member-unstable"}
         labels:
@@ -921,7 +921,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the server leads a cluster of its own{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'For consul, nomad: It has no Raft peers and accepts writes, while another server leads too. For netsy: It accepts writes without a majority of the nodes, beside the Primary that the cluster already had. Stop the clients that write through the node, and keep its data. Compare its bucket and `key_prefix` with those of the other nodes. For vault: It accepts writes apart from the nodes that have the data of the cluster. For zookeeper: It accepts writes that the ensemble never sees. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'For consul, nomad: It has no Raft peers and accepts writes, while another server leads too. Read the end of the log of the server on its host, and look for errors. For netsy: It accepts writes without a majority of the nodes, beside the Primary that the cluster already had. Stop the clients that write through the node, and keep its data. Compare its bucket and `key_prefix` with those of the other nodes. For vault: It accepts writes apart from the nodes that have the data of the cluster. Read the end of the log of the node on its host, and look for errors. For zookeeper: It accepts writes that the ensemble never sees. Read the end of the log of the server on its host, and look for errors. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchParticipantsLow
         expr: quorumwatch:condition_firing:alerting{condition="participants-low"}
         labels:
@@ -984,7 +984,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Patroni does not report PostgreSQL as running on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Patroni responds, but PostgreSQL is stopped, starting, or being created from a base backup. This text quotes default thresholds; the cluster's may differ. Read the Patroni and PostgreSQL logs of the node on its host. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchPrimaryElectionSlow
         expr: quorumwatch:condition_firing:alerting{condition="primary-election-slow"}
         labels:
@@ -1166,7 +1166,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: members have different data at the same applied index{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: In 3 comparisons in a row, a member's revision did not match that of its peers for the entries it had applied. Reads return different results depending on the member. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: In 3 comparisons in a row, a member's revision did not match that of its peers for the entries it had applied. Reads return different results depending on the member. This text quotes default thresholds; the cluster's may differ. Keep every member's data, and compare their hashes as the full procedure shows. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchRivalLeader
         expr: quorumwatch:condition_firing:alerting{condition="rival-leader"}
         labels:

@@ -52,7 +52,7 @@ class AlertRulesTest {
     @CsvSource({
         "QuorumwatchHistoryLost, stop the clients that write",
         "QuorumwatchDatabaseFull, Check that the disks have room",
-        "QuorumwatchClientCheckFailing, and look for errors"
+        "QuorumwatchApplyStalled, and look for errors"
     })
     void aRemedyWithAlternativesGivesOnlyWhatIsSafeWithoutEvidence(String alert, String step) {
         assertThat(rule(AlertRules.yaml(Scope.builtIn(), null), alert)

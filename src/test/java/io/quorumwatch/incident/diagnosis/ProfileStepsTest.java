@@ -71,7 +71,8 @@ class ProfileStepsTest {
     void everyAlertForPrometheusHasAStep(String profile) {
         WatchPlan plan = plan(profile);
 
-        assertThat(conditions(plan)).noneMatch(condition -> CauseGuide.firstStep(plan, condition) == null);
+        String general = CauseGuide.firstStep(plan, "no-such-condition");
+        assertThat(conditions(plan)).noneMatch(each -> general.equals(CauseGuide.firstStep(plan, each)));
     }
 
     @EachProfile
