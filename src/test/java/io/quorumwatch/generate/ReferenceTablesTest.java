@@ -1,6 +1,11 @@
 package io.quorumwatch.generate;
 
 import static io.quorumwatch.testing.ManualBlocks.assertCurrent;
+import static io.quorumwatch.testing.ManualTables.UNDESCRIBED;
+import static io.quorumwatch.testing.ManualTables.assertDescribes;
+import static io.quorumwatch.testing.ManualTables.row;
+import static io.quorumwatch.testing.ManualTables.rows;
+import static io.quorumwatch.testing.ManualTables.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -16,11 +21,12 @@ import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.incident.situation.SituationTable;
+import io.quorumwatch.recovery.RecoveryAdvice.Refusal;
+import io.quorumwatch.state.Serving;
 import io.quorumwatch.testing.CustomProfiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,8 +46,6 @@ import org.yaml.snakeyaml.Yaml;
 
 /** Keeps the manual's reference tables current. Run with {@code UPDATE_DOCS=1} in the environment to rewrite them. */
 class ReferenceTablesTest {
-
-    private static final String UNDESCRIBED = "DESCRIBE THIS";
 
     private final Scope scope = Scope.builtIn();
 
@@ -300,23 +304,27 @@ class ReferenceTablesTest {
             assertThat(unknown.found()).isEqualTo("unknown key \"x\"");
             undescribed.addAll(List.of(unknown.allowed().replace("one of ", "").split(", ", -1)));
         }
-        List<List<String>> rows = rows(page, name);
-        StringBuilder table = table(rows.get(0).toArray(String[]::new));
-        for (List<String> row : rows.subList(2, rows.size())) {
-            List<String> keys = new ArrayList<>();
-            for (String key : row.get(0).split(", ", -1)) {
-                if (undescribed.remove(key.replaceAll("`|:.*", ""))) {
-                    keys.add(key);
-                }
-            }
-            if (!keys.isEmpty()) {
-                row.set(0, String.join(", ", keys));
-                table.append(row(row.toArray(String[]::new)));
-            }
-        }
-        undescribed.forEach(key -> table.append(row("`" + key + "`", UNDESCRIBED)));
-        assertCurrent(page, name, table);
-        assertThat(table).doesNotContain(UNDESCRIBED);
+        assertDescribes(page, name, undescribed);
+    }
+
+    @Test
+    void recoveryRefusalsAreCurrent() throws IOException {
+        assertDescribes(
+                "reference/recovery.md",
+                "refusals",
+                Stream.of(Refusal.values()).map(Refusal::word).toList());
+    }
+
+    /** An unknown member has no reason, and only the route itself adds {@code wrong-data}. */
+    @Test
+    void memberReadinessReasonsAreCurrent() throws IOException {
+        Stream<String> failures = Stream.of(Serving.Reason.values())
+                .filter(reason -> reason != Serving.Reason.UNKNOWN)
+                .map(Serving.Reason::word);
+        assertDescribes(
+                "reference/members.md",
+                "reasons",
+                Stream.concat(failures, Stream.of("wrong-data")).toList());
     }
 
     /** This also covers the mappings that are described in prose, and new ones that have no table yet. */
@@ -348,28 +356,5 @@ class ReferenceTablesTest {
 
     private static Stream<String> matches(String regex, String text) {
         return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1));
-    }
-
-    /** The cells of a table as it is in the page, starting with its two heading lines. */
-    private static List<List<String>> rows(String page, String name) throws IOException {
-        return Files.readString(Path.of("src/docs", page))
-                .lines()
-                .dropWhile(line -> !line.equals("<!-- generated: " + name + " -->"))
-                .skip(1)
-                .takeWhile(line -> line.startsWith("|"))
-                .<List<String>>map(line -> Stream.of(line.substring(1).split("\\|"))
-                        .map(String::strip)
-                        .collect(Collectors.toCollection(ArrayList::new)))
-                .toList();
-    }
-
-    private static StringBuilder table(String... headings) {
-        return new StringBuilder(row(headings))
-                .append("|---".repeat(headings.length))
-                .append("|\n");
-    }
-
-    private static String row(String... cells) {
-        return Stream.of(cells).map(cell -> cell.replace("|", "\\|")).collect(Collectors.joining(" | ", "| ", " |\n"));
     }
 }
