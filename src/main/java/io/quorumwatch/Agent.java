@@ -139,6 +139,8 @@ public final class Agent extends VerticleBase {
      *
      * <p>While another cluster serves, the new one makes the overall health at most {@code affected}, until it first serves or for 15 s.
      *
+     * <p>A cluster that a reload adds gets the same allowance. One whose outage was still open when the agent restarted gets none.
+     *
      * @return completes when the cluster is watched. It fails with an {@link InvalidConfigException} if the cluster is invalid, with an
      *     {@link IllegalArgumentException} if its name is taken, and with an {@link IllegalStateException} if the agent is not running
      */

@@ -91,7 +91,12 @@ public final class AgentOptions {
         return this;
     }
 
-    /** Adds a cluster with the profile {@code raft}, of which the agent sees only this JVM's own member. */
+    /**
+     * Adds a cluster with the profile {@code raft}, of which the agent sees only this JVM's own member.
+     *
+     * <p>Neither {@code load()} nor {@code toJson()} carries the handler, so a reload or deployment fails if it brings a group that the agent has
+     * no handler for.
+     */
     public AgentOptions addRaftGroup(String name, String member, RaftReplyHandler handler) {
         return addRaftGroup(JsonObject.of("name", name), member, handler);
     }

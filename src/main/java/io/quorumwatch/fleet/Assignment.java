@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of rendezvous hashing for one cluster. When an agent joins or leaves, only its own share of the clusters moves.
  *
+ * <p>Clusters of one mosaik universe have the same owners. Until an agent has joined its fleet, it watches every cluster.
+ *
  * @param owners the agents that should watch the cluster
  * @param ranking all agents, owners first; the first merges opinions and notifies, and the others stand by in this order
  */

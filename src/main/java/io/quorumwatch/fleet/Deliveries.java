@@ -16,7 +16,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Records which changes of one cluster's incidents the fleet has delivered, and decides when this agent sends one. Thread-safe. */
+/**
+ * Records which changes of one cluster's incidents the fleet has delivered, and decides when this agent sends one. Thread-safe.
+ *
+ * <p>If an agent cannot reach a receiver, the next in line sends the alert after 10 s, and an update after 15 s.
+ */
 public final class Deliveries {
 
     /** How long each agent in the ranking waits for the one before it. */

@@ -32,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Any ready agent can open an incident. An agent that sees nothing wrong may merely have started late, so an open incident changes only
  * while some agent {@linkplain #accountsFor accounts for} it, and resolves only when no agent reports it or an outage any more.
+ *
+ * <p>When a split fleet heals, the older of two incidents survives, and both ids resolve together.
  */
 final class IncidentRules {
 

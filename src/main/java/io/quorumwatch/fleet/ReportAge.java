@@ -3,7 +3,11 @@ package io.quorumwatch.fleet;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Detects a stalled health aggregator, whose last report the fleet's heartbeats would otherwise keep confirming. */
+/**
+ * Detects a stalled health aggregator, whose last report the fleet's heartbeats would otherwise keep confirming.
+ *
+ * <p>After 7 s without a report, the agent logs {@code fleet_opinions_withdrawn} and counts as watching nothing. Its clusters are not reassigned.
+ */
 final class ReportAge {
 
     /** There are two reports a second. The limit is below the ten seconds for which a peer's downtime must be disputed to be discounted. */

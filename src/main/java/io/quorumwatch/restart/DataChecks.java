@@ -11,7 +11,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Refuses a restart or a start that could lose data, and applies the refusals that a profile declares. */
+/**
+ * Refuses a restart or a start that could lose data, and applies the refusals that a profile declares.
+ *
+ * <p>A second leader that was stopped to end a split brain is refused until it follows the leader or is no longer watched. If the agent cannot tell
+ * which side is the cluster, that holds for whichever leader stops. The steps to rejoin it need no approval, and Kubernetes may still delete its
+ * pod. mosaik and zipnet have no such refusal, because a restart is their repair.
+ */
 final class DataChecks {
 
     private final RestartCase restart;

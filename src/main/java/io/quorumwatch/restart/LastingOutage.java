@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which refusals stop promising an end once the cluster has been down for a while. Such a refusal can wait for the very restart that
  * it refuses, and only a person may know that.
+ *
+ * <p>The same holds once the member itself has put the service in doubt for that long. The refusal then says what the restart would cost, and still
+ * exits with 1.
  */
 record LastingOutage(ClusterState state, RestartConditions conditions, Instant now) {
 

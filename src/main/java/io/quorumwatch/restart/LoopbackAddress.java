@@ -12,7 +12,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A voter that is listed at a loopback address can serve over the connections that it opens, although no other host can connect to it. */
+/**
+ * A voter that is listed at a loopback address can serve over the connections that it opens, although no other host can connect to it.
+ *
+ * <p>In etcd, Vault, Consul and Nomad, its restart is therefore refused with {@code profile-constraint}, unless all voters are on loopback. The
+ * refusal says how to correct the address, which needs no approval.
+ */
 record LoopbackAddress(ClusterState state, ObservedMember target, List<ObservedMember> voters, Instant now) {
 
     /** Empty unless the target is a serving voter with such an address, and another voter has a different kind. */

@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The exclusive right to restart one member of a cluster.
  *
+ * <p>A running agent measures its expiry in elapsed time, so a step of the clock neither ends nor extends it.
+ *
  * @param holder a name that the caller chose
  * @param processStart the member's start time when the reservation was made, in seconds by its own clock; null if it exports none
  * @param approval null unless the Kubernetes guard made it; agents up to 0.3.0 neither set nor forward it

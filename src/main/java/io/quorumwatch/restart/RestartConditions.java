@@ -20,7 +20,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Selects the conditions that stand in the way of a restart. */
+/**
+ * Selects the conditions that stand in the way of a restart.
+ *
+ * <p>In zipnet, {@code escalation} blocks every restart, except that of a publisher whose only escalation is {@code WrongUniverse}: its repair
+ * needs one.
+ */
 final class RestartConditions {
 
     /** Conditions of these concerns also block a restart while they are unknown or about to fire. */

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * When the certificate in the agent's {@code ca-file} that issued a member's chain expires. It is kept apart from the member's own
  * certificates, because the file may only be an old copy.
+ *
+ * <p>If several certificates in the file have issued the chain, the latest counts.
  */
 public final class AuthorityExpiry {
 

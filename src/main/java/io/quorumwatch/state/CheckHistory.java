@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A failed check only warns while other clients have written through the member within {@link #RECENT}. Where a system reports only
  * activity and not success, a timeout, a full disk or a read-only server still counts as not serving.
  *
+ * <p>A failure counts as an outage only if it gives {@link OutageEvidence} twice in a row, or shows a fault that would fail every new client. Any
+ * other only warns, as does a check that has never passed.
+ *
  * @param passed the kinds of check that have passed through this member
  * @param ran the kinds of check that have had any result
  * @param writes the latest scrapes in which a counter of client writes grew, oldest first

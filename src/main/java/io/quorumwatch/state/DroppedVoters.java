@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The voters that one change of the member list has dropped, if they were a majority of it. Their data may still have the earlier list, under
  * which they can elect a leader. Separate removals never add up, because a majority has stored each of them. Immutable.
+ *
+ * <p>Two removals between consecutive reads of the list look like one change. Patroni is exempt, because its nodes do not vote. The change raises
+ * no alert, but an open incident withdraws its step to start these voters, and keeps their refusal across a restart of the agent.
  */
 public final class DroppedVoters {
 

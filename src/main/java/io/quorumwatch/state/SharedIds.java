@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Three consecutive rounds must show start times that differ, or a counter that is lower at the later scrape. A single process shows
  * either once, when it restarts between two scrapes.
  *
+ * <p>Two addresses with one id have one vote, and both are refused a restart with {@code ambiguous-address}. If they prove to be two processes, and
+ * one of them leads beside another leader, that is a split brain: health is 503, and the agent pages.
+ *
  * @param pairs the comparison of each two such members
  */
 record SharedIds(Map<Set<String>, Comparison> pairs) {

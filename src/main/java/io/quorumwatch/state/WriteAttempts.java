@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * Counts the periods in which a leader has received writes since its index last moved. One such period may be a single write, or a transfer
  * of leadership. Blocked clients stop trying, so only progress, another term or the loss of the role ends the count. Immutable.
  *
+ * <p>A leader of Consul, Nomad or Vault with Raft can keep its followers and answer reads while its disk hangs. If writes arrive in two periods and
+ * its index has not moved, the cluster is down. That takes about 20 s on Vault, and up to 45 s on the others. An idle cluster gives no evidence.
+ *
  * @param movedAt the first scrape that showed this index
  * @param countedAt when the latest period was counted
  */

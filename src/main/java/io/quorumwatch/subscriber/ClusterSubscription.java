@@ -35,6 +35,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Vert.x reports an exception of the handler like that of any other, and later reports still arrive. To test a handler, use
  * {@link FakeCluster}.
+ *
+ * <p>A new severity or summary of the incident is a change, but a total downtime that has merely grown is not. Just after the service has changed,
+ * the summary may be as short as "kv is down.", and the full one follows in the next report.
+ *
+ * <p>When the agent stops or hangs, the service becomes {@code UNKNOWN} within seven seconds. That time includes asking the other agents of a
+ * clustered bus. The subscription's requests join no trace.
  */
 public final class ClusterSubscription {
 

@@ -5,6 +5,9 @@ import java.util.function.BooleanSupplier;
 /**
  * Decides whether a timeout of one member's scrapes, or of one of its checks, was the agent's fault. Such a request counts as not made. Used
  * from one context only.
+ *
+ * <p>So that an overloaded agent does not blame a member for its own delay, up to three such timeouts in a row are discarded, unless the member's
+ * peers have lost it too.
  */
 public final class OwnTimeouts {
 
