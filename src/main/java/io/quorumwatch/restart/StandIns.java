@@ -12,7 +12,13 @@ import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Where any one member is enough for service: the other members that the target's clients can use instead. */
+/**
+ * Where any one member is enough for service: the other members that the target's clients can use instead.
+ *
+ * <p>On interop, a scan is behind after half of {@code messages-unread-seconds}, or 30 s if that is longer. If the agent saw a node stop, its scan
+ * is also behind while it trails by more than the time since the node's return. Another node is no stand-in either if its head is over
+ * {@code head-age-seconds} older, or if it has {@code blocks-unchecked} and the target has none.
+ */
 record StandIns(ClusterState state, ObservedMember target, Instant now) {
 
     /** Longer than a scan of messages trails a healthy node. */

@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
  * A server error from the HTTP gateway of a member that otherwise serves. It proves no outage, because clients with the native protocol
  * bypass the gateway. {@link MemberStatus} cannot grow, so this travels in its attributes.
  *
+ * <p>It warns if a request that has passed on any member keeps getting a server error.
+ *
  * @param repeated whether the same request has failed again
  */
 public record GatewayFailure(String error, boolean repeated) {

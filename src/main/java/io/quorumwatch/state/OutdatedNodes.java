@@ -9,6 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which absent nodes to start while there is no primary. Patroni elects by position alone, among the nodes that run, so a node that lacks writes
  * wins if it starts alone, or if its old timeline has the longer tail.
+ *
+ * <p>An absent node is outdated if it never followed a later primary, or if it stopped and another node advanced beyond it afterwards. Nodes that
+ * failed together are equal, but the last primary goes first. The refusal ends when there is a primary, or a node runs that is further ahead on the
+ * same timeline. A restore or another system identifier starts the comparison again.
  */
 public record OutdatedNodes(ClusterState cluster, Instant now) {
 

@@ -7,6 +7,9 @@ import java.util.List;
 /**
  * Finds the synchronous standbys that block every commit. Such a standby keeps its connection, so the primary keeps waiting for it. One that
  * does not respond is left out: it may be restarting, or only out of the agent's reach.
+ *
+ * <p>A standby is stalled once it responds, but has stood still behind the primary for longer than {@code loop_wait}. That is an outage if the
+ * primary lists too few other synchronous standbys.
  */
 public final class StalledStandbys {
 

@@ -3,7 +3,12 @@ package io.quorumwatch.web;
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 
-/** Divides the process's file descriptors, so that clients of the main port get only what the rest of the agent does not need. */
+/**
+ * Divides the process's file descriptors, so that clients of the main port get only what the rest of the agent does not need.
+ *
+ * <p>The agent sets aside 640 for itself and the port for probes, and two for each member. The main port gets one connection for every two that
+ * remain.
+ */
 record DescriptorBudget(long descriptors) {
 
     /** Even an agent that is short of descriptors must serve its API. */

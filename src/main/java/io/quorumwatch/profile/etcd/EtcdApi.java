@@ -20,7 +20,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The requests that the agent sends to etcd's API. None of them changes keys, members or alarms. */
+/**
+ * The requests that the agent sends to etcd's API. None of them changes keys, members or alarms.
+ *
+ * <p>While the cluster is healthy, the members are asked in turn for the member list and the alarms. After a fault or a change, and for restart
+ * advice, every member is asked.
+ */
 final class EtcdApi implements ProbePlan.MemberList {
 
     /** Gets a 404 without touching Raft or the database, so it tests only the connection. In 3.6, even /version waits for the database. */

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A member reports one sum for all its peers, so a window counts only if no member started, stopped, joined or left in it. It ends no
  * later than the oldest of the members' latest scrapes, because a restart shows only in the next scrape of its member.
+ *
+ * <p>etcd can also report a repaired link as down. If both ends hear all their peers, the link counts as working.
  */
 final class LinkHeartbeats {
 

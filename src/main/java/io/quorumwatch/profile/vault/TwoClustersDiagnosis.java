@@ -11,8 +11,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Active nodes that have different cluster ids, or that both commit, are a split brain, even if the agent cannot tell which side is the
- * cluster. A partition alone cannot cause either, and healing one would discard the writes of a side. */
+/**
+ * Active nodes that have different cluster ids, or that both commit, are a split brain, even if the agent cannot tell which side is the
+ * cluster. A partition alone cannot cause either, and healing one would discard the writes of a side.
+ *
+ * <p>One side counts as the cluster if only that side has the earlier cluster id, or if it has a majority and has led without a break.
+ */
 public final class TwoClustersDiagnosis implements Diagnosis {
 
     private static final String CAUSE = "split-brain";
