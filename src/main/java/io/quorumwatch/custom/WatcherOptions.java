@@ -45,7 +45,11 @@ public final class WatcherOptions {
         return summary;
     }
 
-    /** Says what is wrong, in a clause that can follow "kv is serving, but". */
+    /**
+     * Says what is wrong, in a clause that can follow "kv is serving, but".
+     *
+     * <p>It may use <code>{cluster}</code>.
+     */
     public WatcherOptions setSummary(String summary) {
         this.summary = summary;
         return this;
@@ -85,7 +89,11 @@ public final class WatcherOptions {
         return interval;
     }
 
-    /** Sets the time from one result to the next call, from 100 ms to a day. */
+    /**
+     * Sets the time from one result to the next call, from 100 ms to a day.
+     *
+     * <p>The default is 10 s.
+     */
     public WatcherOptions setInterval(Duration interval) {
         this.interval = interval;
         return this;
@@ -95,7 +103,11 @@ public final class WatcherOptions {
         return timeout;
     }
 
-    /** Sets how long a call may take, from 100 ms to a minute. */
+    /**
+     * Sets how long a call may take, from 100 ms to a minute.
+     *
+     * <p>The default is 10 s.
+     */
     public WatcherOptions setTimeout(Duration timeout) {
         this.timeout = timeout;
         return this;
@@ -105,7 +117,11 @@ public final class WatcherOptions {
         return outage;
     }
 
-    /** Sets whether the cluster is {@code not_ready}, with status 503, while the condition fires. By default it is {@code affected}. */
+    /**
+     * Sets whether the cluster is {@code not_ready}, with status 503, while the condition fires. By default it is {@code affected}.
+     *
+     * <p>The cluster then counts as down, so a lasting outage pages.
+     */
     public WatcherOptions setOutage(boolean outage) {
         this.outage = outage;
         return this;

@@ -7,7 +7,26 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads why a delivery has sent nothing yet from the results that its rows and holds have left on it. It decides nothing. */
+/**
+ * Reads why a delivery has sent nothing yet from the results that its rows and holds have left on it. It decides nothing.
+ *
+ * <p>The agent holds back an alert that may no longer be true, for example after its own network has failed. Each such hold has a limit, which no
+ * further failure restarts:
+ *
+ * <ul>
+ *   <li>The alert reports a cluster that the agent cannot see, and a connection to the receiver has failed too: one scrape after the first
+ *       good connection, until that has failed, or for {@code poll-every}, {@code scrape-timeout} and 4 s.
+ *   <li>It reports that another receiver is failing: two minutes after the first good connection.
+ *   <li>It is late, and its conditions are recovering: their recovery period. If one becomes true again, it leaves at once.
+ *   <li>It comes from stored state, and has no record of a delivery, or one that is incomplete or over four minutes old: 45 s.
+ *   <li>Alertmanager accepted it before a restart, or a pause of 15 s or more: until a scrape confirms the fault, at most 45 s. If it still
+ *       fires there, it leaves 13 s before it would expire.
+ *   <li>It says "is down", but is not a page yet: 15 s.
+ *   <li>It is left to another agent of the fleet: 10 s for each agent that ranks higher, up to 30 s. A change of rank adds up to 20 s.
+ * </ul>
+ *
+ * <p>A new hold needs a {@link DeliveryReason} and a case here.
+ */
 record DeliveryHolds(Outbox outbox, DeliveryProtocol protocol) {
 
     /** Empty if it has nothing to send, or if its message is on its way. */

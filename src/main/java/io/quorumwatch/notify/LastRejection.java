@@ -6,6 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A receiver's latest rejection, which outlasts the rejected message. It ends when the receiver accepts a message, gets another URL or key,
  * or is reloaded. A probe cannot end it, because a probe only connects.
+ *
+ * <p>Until then it keeps open any alert that it opened, which becomes a warning 30 s after the last missed page. In a fleet, a peer's accepted
+ * message also resumes the heartbeat, and ends that alert unless the receiver is covered. Only an accepted message makes the alert's resolution say
+ * "recovered", and after a restart that holds for any failure.
  */
 final class LastRejection {
 

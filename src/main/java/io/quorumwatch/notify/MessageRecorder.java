@@ -12,7 +12,12 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Records what has become of one receiver's messages, in the log and in the timelines of their incidents. */
+/**
+ * Records what has become of one receiver's messages, in the log and in the timelines of their incidents.
+ *
+ * <p>Earlier releases read the same timeline events and drop the reason, so it has no part in an event's identity. They also take any event whose
+ * detail is a bare status for a delivery, so that of a hold or a failure always has more.
+ */
 public final class MessageRecorder {
 
     /** What identifies a message across its attempts, whatever changes in its text. */

@@ -14,6 +14,10 @@ import java.util.stream.Stream;
 /**
  * What is news. The first row that matches a {@link Difference} decides how long it must last, and one that matches no row is no news. If
  * several are due, the earliest row is the message's reason. The manual's table is generated from this list.
+ *
+ * <p>To change when a message is sent, change or add a row, give it a scenario in {@code NewsRowTest}, and run that test with
+ * {@code UPDATE_DOCS=1}. The pinned messages include their reasons, so their diff shows which row now decides. Replays cover only chat: a case that
+ * changes none of them can still matter to a pager or a webhook.
  */
 @SuppressWarnings("ImmutableEnumChecker") // The predicates and waits are stateless functions.
 public enum NewsRow implements Reason {

@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
  * What a page has woken a person for, and the deduplication keys that it has opened beside its first. Such a key ends with
  * {@code CONDITION} or {@code CONDITION/MEMBER}, and only that end is kept here.
  *
+ * <p>A key has no time, because independent agents would not agree on one. Those that see the reasons in the same order use the same keys. A fleet
+ * shares each key as a receipt, so that any agent can resolve it.
+ *
  * @param sent the {@linkplain PageFault#traits traits} of the faults that were reported, and the keys that were triggered; empty until the
  *     first trigger may have arrived
  * @param keys those that may be open, oldest first

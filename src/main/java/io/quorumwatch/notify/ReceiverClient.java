@@ -37,7 +37,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
-/** Sends single requests to receivers, each on its own connection. Failure messages contain no secrets. */
+/**
+ * Sends single requests to receivers, each on its own connection. Failure messages contain no secrets.
+ *
+ * <p>If a receiver's name has several addresses, the next one is tried after a failure or one second, and the request uses the first connection
+ * that opens.
+ */
 final class ReceiverClient implements Transport, AutoCloseable {
 
     /** Covers connecting, sending and the response. */

@@ -11,6 +11,14 @@
  *
  * <p>The {@link io.quorumwatch.notify.Notifier} verticle only connects the {@link io.quorumwatch.notify.Dispatcher} to the bus, the
  * network and the disk, so everything else can run in virtual time.
+ *
+ * <p>A receiver can accept a page and still wake nobody. Three rules prevent that, and each prefers a duplicate to a lost page:
+ *
+ * <ul>
+ *   <li>Every outage has an identity of its own, which {@code OutageIdentity} chooses.
+ *   <li>An open page is repeated: see {@code Repeats} and {@code AlertmanagerProtocol}.
+ *   <li>No hold is without a limit. {@code DeliveryHolds} lists them.
+ * </ul>
  */
 @NullMarked
 package io.quorumwatch.notify;

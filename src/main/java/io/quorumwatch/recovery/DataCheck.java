@@ -11,7 +11,11 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides whether members have the data of the last known cluster. A response proves nothing, because empty replacements respond too. */
+/**
+ * Decides whether members have the data of the last known cluster. A response proves nothing, because empty replacements respond too.
+ *
+ * <p>A member counts as empty if its position falls to less than half while the agent watches, and a ZooKeeper server after any fall.
+ */
 final class DataCheck {
 
     /** What a member's last successful scrape shows. */

@@ -76,7 +76,11 @@ public final class FakeCluster {
         return cluster;
     }
 
-    /** Reports an agent before its first scrape: unknown and unhealthy, with no leader and no incident. */
+    /**
+     * Reports an agent before its first scrape: unknown and unhealthy, with no leader and no incident.
+     *
+     * <p>The reason is {@code not-looked-yet}.
+     */
     @CanIgnoreReturnValue
     public synchronized Future<Void> startAgent() {
         incident = null;
@@ -97,7 +101,11 @@ public final class FakeCluster {
         return healthy(null);
     }
 
-    /** Stops the latest leader. The service is unknown but the status stays healthy, and an incident warns unless it already pages. */
+    /**
+     * Stops the latest leader. The service is unknown but the status stays healthy, and an incident warns unless it already pages.
+     *
+     * <p>The reason is {@code unconfirmed}, the leader is null, and the last leader is down.
+     */
     @CanIgnoreReturnValue
     public synchronized Future<Void> holdElection() {
         Map<String, State> states = new HashMap<>(forEachMember(State.SERVING));
@@ -115,7 +123,11 @@ public final class FakeCluster {
         return down(false, name + " is down.");
     }
 
-    /** Stops every member. The reason is {@code no-leader}, and the incident is a page with this summary. A repeat changes only the summary. */
+    /**
+     * Stops every member. The reason is {@code no-leader}, and the incident is a page with this summary. A repeat changes only the summary.
+     *
+     * <p>The service is {@code NOT_SERVING}, the status is unhealthy, and the leader is null.
+     */
     @CanIgnoreReturnValue
     public Future<Void> goDown(String summary) {
         return down(true, summary);
@@ -129,7 +141,11 @@ public final class FakeCluster {
         return show(report(Impact.Service.SERVING, HealthStatus.AFFECTED, null), serving);
     }
 
-    /** Reports that no agent responds: unknown and unhealthy, with no members and the last incident, if any. */
+    /**
+     * Reports that no agent responds: unknown and unhealthy, with no members and the last incident, if any.
+     *
+     * <p>The reason is {@code no-agent}, and the leader is null.
+     */
     @CanIgnoreReturnValue
     public synchronized Future<Void> loseAgent() {
         return show(ClusterReport.unknown(name, ClusterReport.NO_AGENT, incident), ClusterMembers.UNKNOWN);

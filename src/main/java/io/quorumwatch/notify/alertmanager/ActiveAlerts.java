@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The alerts of all agents that fire at one Alertmanager, including silenced and inhibited ones. */
+/**
+ * The alerts of all agents that fire at one Alertmanager, including silenced and inhibited ones.
+ *
+ * <p>If the lookup fails or exceeds 2 MiB, resolutions are repeated.
+ */
 record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
 
     /** Enough for several hundred alerts. */

@@ -30,7 +30,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Alertmanager identifies alerts by their labels, deduplicates them and lets them expire. So every agent sends it every alert each minute. */
+/**
+ * Alertmanager identifies alerts by their labels, deduplicates them and lets them expire. So every agent sends it every alert each minute.
+ *
+ * <p>A resolution is repeated unless a lookup of the {@link ActiveAlerts} shows that another agent has reopened the alert. A new page or a retry
+ * causes no lookup, but a page can wait behind one as long as behind any request, which is 10 s.
+ */
 final class AlertmanagerProtocol implements DeliveryProtocol {
 
     /** Alertmanager gets every alert again at this interval, as from Prometheus. */

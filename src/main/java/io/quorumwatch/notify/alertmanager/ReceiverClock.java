@@ -6,7 +6,12 @@ import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** How far a receiver's clock is from the agent's, according to the {@code Date} of its responses. */
+/**
+ * How far a receiver's clock is from the agent's, according to the {@code Date} of its responses.
+ *
+ * <p>Alertmanager decides by its own clock whether an alert has ended, so the agent corrects the times that it sends. Those in labels and texts
+ * follow the agent's clock. After a start, the agent reads the header before it continues an open alert, which a wrong time would end.
+ */
 final class ReceiverClock {
 
     /** A smaller difference does no harm, and cannot be measured with dates in whole seconds. */

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * An acknowledged alert absorbs every trigger with its key, so a {@linkplain PageFault new reason} for an open page gets another key. The
  * page stays one delivery. It is sent under the latest key whose reason lasts, so that no update reopens an alert that a person has resolved
  * after its repair. When it ends, each further key gets a resolution of its own.
+ *
+ * <p>A new reason waits 10 s, so that its symptoms share one alert.
  */
 final class FurtherAlerts {
 

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * its log. A rolling restart does not count: one in which all members of a role restart, one at a time.
  *
  * <p>One follower or learner that the cluster serves without is no more urgent than a stopped one, so its loop only warns by default.
+ *
+ * <p>It pages at the third start in 30 minutes if the restarts interrupt service, if a voter keeps restarting too, or if
+ * {@code crash-loop-starts-page} is set. It also pages while no other voter responds to the agent.
  */
 final class CrashLoop implements MemberRule {
 
