@@ -24,18 +24,22 @@ class ErrorRatesTest {
 
     private static final String NODE =
             "netsy_state_health{state=\"healthy\"} 1;netsy_state_elector{state=\"leader\"} 0;"
-                    + "netsy_state_primary{state=\"active\"} 1;netsy_primary_replication_streams 1;netsy_committed_revision 7;";
+                    + "netsy_primary_replication_streams 1;netsy_committed_revision 7;";
+    private static final String PRIMARY = "netsy_state_primary{state=\"active\"} 1;netsy_state_primary{state=\"replica\"} 0;";
+    private static final String REPLICA = "netsy_state_primary{state=\"active\"} 0;netsy_state_primary{state=\"replica\"} 1;";
 
     /** Netsy's counters of one operation, whose attempts are 10 s apart. */
     private static final class Operation {
         private final RuleLab lab;
         private final String errors;
         private final String successes;
+        private String role;
         private int failed;
         private int succeeded;
 
-        Operation(String errors, String successes) throws InvalidConfigException {
+        Operation(String role, String errors, String successes) throws InvalidConfigException {
             lab = new RuleLab("extends: netsy", "");
+            this.role = role;
             this.errors = errors;
             this.successes = successes;
             idle(3);
@@ -50,7 +54,7 @@ class ErrorRatesTest {
         }
 
         void idle(int seconds) {
-            lab.scrape(seconds, second -> NODE + errors + " " + failed + ";" + successes + " " + succeeded);
+            lab.scrape(seconds, second -> NODE + role + errors + " " + failed + ";" + successes + " " + succeeded);
         }
     }
 
@@ -60,13 +64,11 @@ class ErrorRatesTest {
             compaction-failing | netsy_primary_compaction_confirmation_failures_total | netsy_primary_compactions_total{result="success"}
             quorum-rollbacks | netsy_primary_quorum_rollbacks_total | netsy_primary_write_duration_seconds_count{path="quorum",result="success"}
             flushes-failing | netsy_primary_chunk_buffer_flushes_total{result="error"} | netsy_primary_chunk_buffer_flushes_total{result="success"}
-            object-storage-reads-failing | netsy_object_storage_reads_total{result="error"} | netsy_object_storage_reads_total{result="success"}
-            storage-retry-pressure | netsy_retries_total{operation="object_storage_write"} | netsy_object_storage_writes_total{kind="chunk",result="success"}
             proposals-failing | netsy_client_requests_total{result="error"} | netsy_client_requests_total{result="success"}
             proxy-requests-failing | netsy_replica_proxy_requests_total{result="error"} | netsy_replica_proxy_requests_total{result="success"}
             """)
     void onlyARepairEndsTheAlert(String condition, String errors, String successes) throws InvalidConfigException {
-        Operation operation = new Operation(errors, successes);
+        Operation operation = new Operation(condition.startsWith("proxy") ? REPLICA : PRIMARY, errors, successes);
         RuleLab lab = operation.lab;
         Timing timing =
                 Objects.requireNonNull(lab.plan().timing(lab.plan().catalogue().require(condition)));
@@ -93,16 +95,35 @@ class ErrorRatesTest {
         assertThat(lab.verdict(condition).firing()).as("repaired").isFalse();
     }
 
+    /** A Primary forwards no writes, and a Replica that has loaded its data does not use object storage. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            proxy-requests-failing | true | netsy_replica_proxy_requests_total{result="error"} | netsy_replica_proxy_requests_total{result="success"}
+            storage-retry-pressure | false | netsy_retries_total{operation="object_storage_write"} | netsy_object_storage_writes_total{kind="chunk",result="success"}
+            object-storage-reads-failing | false | netsy_object_storage_reads_total{result="error"} | netsy_object_storage_reads_total{result="success"}
+            """)
+    void itEndsWhenTheNodesNewRoleLacksTheOperation(String condition, boolean promoted, String errors, String successes)
+            throws InvalidConfigException {
+        Operation operation = new Operation(promoted ? REPLICA : PRIMARY, errors, successes);
+        operation.attempt(24, attempt -> true);
+        assertThat(operation.lab.status(condition)).isEqualTo("warning");
+
+        operation.role = promoted ? PRIMARY : REPLICA;
+        operation.idle(120);
+
+        assertThat(operation.lab.status(condition)).isEqualTo("ok");
+    }
+
     @Test
     void aRestartOfTheAgentDoesNotEndIt() throws InvalidConfigException {
-        String metric = "netsy_object_storage_reads_total";
-        Operation reads = new Operation(metric + "{result=\"error\"}", metric + "{result=\"success\"}");
-        reads.attempt(9, attempt -> true);
+        String metric = "netsy_client_requests_total";
+        Operation requests = new Operation(PRIMARY, metric + "{result=\"error\"}", metric + "{result=\"success\"}");
+        requests.attempt(9, attempt -> true);
 
-        reads.lab.restartAgent();
-        reads.idle(200);
+        requests.lab.restartAgent();
+        requests.idle(200);
 
-        assertThat(reads.lab.status("object-storage-reads-failing")).isEqualTo("warning");
+        assertThat(requests.lab.status("proposals-failing")).isEqualTo("warning");
     }
 
     /** Without a counter of successes, the window is part of the recovery period. The last deregistration ends with its guard. */

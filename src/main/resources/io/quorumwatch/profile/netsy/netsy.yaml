@@ -195,8 +195,6 @@ group-signals:
   proxy-successes: [{metrics: [netsy_replica_proxy_requests_total], labels: *success, how: sum}, *zero]
   write-successes: [{metrics: [netsy_primary_write_transactions_total], labels: *success, how: sum}, *zero]
   flush-successes: [{metrics: [netsy_primary_chunk_buffer_flushes_total], labels: *success, how: sum}, *zero]
-  storage-reads: [{metrics: [netsy_object_storage_reads_total], labels: *success, how: sum}, *zero]
-  storage-uploads: [{metrics: [netsy_object_storage_writes_total], labels: *stored, how: sum}, *zero]
   snapshots: [{metrics: [netsy_primary_snapshot_creations_total], labels: *success, how: sum}, *zero]
   compaction-successes: [{metrics: [netsy_primary_compactions_total], labels: *success, how: sum}, *zero]
   peer-retries: [{metrics: [netsy_retries_total], labels: {operation: [heartbeat_send, receipt_send]}, how: sum}, *zero]
@@ -496,20 +494,19 @@ rules:
     worsened-by-restart: none
     summary: Object storage writes from {member} are slow
     description: The mean duration of a chunk write is above {threshold} s. A synchronous write times out after 10 s.
+  # These two wait for no success, because a running Replica neither reads nor uploads.
   object-storage-reads-failing:
     concern: raft
     value: {rate: storage-read-errors, window: 30s}
-    recovers-with: storage-reads
     above: 0
-    for: 1m
+    for: {warning: 1m, clear-after: 30s}
     summary: "{member} cannot read from object storage"
     description: Reads keep failing. A node needs them to load its data and to become Primary.
   storage-retry-pressure:
     concern: raft
     value: {rate: storage-retries, window: 1m}
-    recovers-with: storage-uploads
     above: 0
-    for: {warning: 3m, clear-after: 90s}
+    for: {warning: 3m, clear-after: 5s}
     summary: "{member} keeps retrying object storage writes"
     description: Sustained retries often precede the Primary draining.
 
@@ -649,7 +646,10 @@ rules:
     value: {rate: proxy-errors, window: 30s}
     recovers-with: proxy-successes
     above: proposals-failed-per-second
-    when: [{value: {ratio: [{rate: proxy-errors, window: 30s}, {rate: requests, window: 30s}]}, above: 0.05}]
+    when:
+      - {value: {ratio: [{rate: proxy-errors, window: 30s}, {rate: requests, window: 30s}]}, above: 0.05}
+      # A Replica that becomes the Primary forwards nothing more.
+      - {value: leads, below: 1}
     for: 1m
     summary: Writes that {member} forwards to the Primary are failing
     description: More than {threshold} proxy requests per second fail.

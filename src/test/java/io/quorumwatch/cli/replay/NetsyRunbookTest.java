@@ -59,7 +59,6 @@ class NetsyRunbookTest {
         2 | primary_snapshot_age_seconds | 90000 | 1 | 30 | snapshot-stale | snapshots-not-created | snapshot thresholds
         3 | node_registration_duration_seconds_sum | 20 | 0 | 1 | registration-slow | registration-delayed | to the Elector
         1 | retries_total{operation="node_registration"} | 0 | 1 | 3 | registration-retrying | registration-delayed | member list
-        1 | elector_auto_deregistrations_total | 0 | 0.02 | 1 | node-deregistered | node-deregistered | registers again
         3 | client_requests_total{result="error"} | 0 | 1 | 2 | proposals-failing | proposals-failing | handles itself
         3 | replica_proxy_requests_total{result="error"} | 0 | 1 | 2 | proxy-requests-failing | proposals-failing | forwarded writes
         """)
@@ -276,8 +275,10 @@ class NetsyRunbookTest {
     void theDeregisteredNodeIsNamedFromTheElectorsLog() {
         watch.log("node-1", "node_deregistered target_node_id=node-3 member_id=3 trigger=auto reason=timeout");
         cluster.export("node-1", "netsy_elector_auto_deregistrations_total", 1, 0.1);
+        cluster.export("node-1", "netsy_elector_registered_nodes", 2, 0);
 
         expect(1, "node-deregistered", "node-deregistered", "network of node-3");
+        assertThat(firstCause().next()).contains("registers again");
     }
 
     @Test
