@@ -23,10 +23,19 @@ record DescriptorBudget(long descriptors) {
     static final int PER_CONNECTION = 2;
 
     static DescriptorBudget ofProcess() {
-        long limit = ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
-                ? unix.getMaxFileDescriptorCount()
-                : -1;
+        long limit = limitOfProcess();
         return new DescriptorBudget(limit > 0 ? limit : Integer.MAX_VALUE);
+    }
+
+    private static long limitOfProcess() {
+        try {
+            return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean unix
+                    ? unix.getMaxFileDescriptorCount()
+                    : -1;
+        } catch (NoClassDefFoundError absent) {
+            // A runtime that was built with jlink can lack the module jdk.management.
+            return -1;
+        }
     }
 
     /** How many connections the main port may have. Subscribers are never replaced, so they come on top of the minimum. */
