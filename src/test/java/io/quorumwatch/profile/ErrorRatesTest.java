@@ -25,8 +25,10 @@ class ErrorRatesTest {
     private static final String NODE =
             "netsy_state_health{state=\"healthy\"} 1;netsy_state_elector{state=\"leader\"} 0;"
                     + "netsy_primary_replication_streams 1;netsy_committed_revision 7;";
-    private static final String PRIMARY = "netsy_state_primary{state=\"active\"} 1;netsy_state_primary{state=\"replica\"} 0;";
-    private static final String REPLICA = "netsy_state_primary{state=\"active\"} 0;netsy_state_primary{state=\"replica\"} 1;";
+    private static final String PRIMARY =
+            "netsy_state_primary{state=\"active\"} 1;netsy_state_primary{state=\"replica\"} 0;";
+    private static final String REPLICA =
+            "netsy_state_primary{state=\"active\"} 0;netsy_state_primary{state=\"replica\"} 1;";
 
     /** Netsy's counters of one operation, whose attempts are 10 s apart. */
     private static final class Operation {
