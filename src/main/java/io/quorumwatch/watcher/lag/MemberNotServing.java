@@ -41,8 +41,11 @@ final class MemberNotServing implements MemberRule {
                                 .orElse(null))
                 .get();
         Stability stability = view.state().stability(member.name());
-        if ((member.learns() && !ReportedPeers.isUnlisted(view.state(), member.observed()))
-                || SelfReport.transition(member.observed()) != null) {
+        boolean learner = member.learns() && !ReportedPeers.isUnlisted(view.state(), member.observed());
+        if (learner && stability.droppedOutRecently(now) && serving.reason() != Serving.Reason.LEARNER) {
+            // A voter that drops out can lose its vote until it has been stable, which does not end its fault.
+            findings.reportUnsettled(MEMBER_NOT_SERVING, member.name(), since, evidence);
+        } else if (learner || SelfReport.transition(member.observed()) != null) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
         } else if (member.seen(now)
                 && !member.claim().reportsRole()
