@@ -51,6 +51,9 @@ final class HistoryLost implements Rule {
     /** How often each restarted member has advanced as the leader. */
     private final Map<String, Integer> advances = new HashMap<>();
 
+    /** The latest index of any leader. A member that was stopped or behind has lost that much if it comes to lead with less. */
+    private double leaderIndex;
+
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
         MemberView leader = view.singleLeader(now);
@@ -126,10 +129,12 @@ final class HistoryLost implements Rule {
         if (before != null && (reading.restarted() || (before.interrupted() && index < before.index()))) {
             Instant until = reading.answeredAt().plus(REPORTED_FOR);
             boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
-            former.putIfAbsent(member.name(), new FormerIndex(before.index(), until, identityChanged));
+            former.putIfAbsent(
+                    member.name(), new FormerIndex(Math.max(before.index(), leaderIndex), until, identityChanged));
         }
         if (!Double.isNaN(index)) {
             last.put(member.name(), new LastIndex(index, reading.identity(), false));
+            leaderIndex = member.equals(view.singleLeader(reading.answeredAt())) ? index : leaderIndex;
         } else if (before != null) {
             last.put(member.name(), new LastIndex(before.index(), before.identity(), true));
         }

@@ -34,6 +34,18 @@ class HistoryLostTest {
     }
 
     @Test
+    void aClusterThatComesBackOnTheDataOfAStaleFollowerPages() {
+        scene.actor(2).commitIndex(60_000);
+        scene.actor(2).leads();
+        scene.actor(1).follows();
+        scene.run(10);
+
+        comeBackWith(55_000, 1, 2, 3);
+
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @Test
     void anotherRestartEndsItOnlyOverTheOldDirectories() {
         comeBackWith(8, 1, 2, 3);
         comeBackWith(100, 1, 2, 3);
