@@ -19,18 +19,27 @@ record StandbyWaits(Map<String, Wait> waits) {
     /** The primary's attribute with the comma-separated names of the standbys that may confirm its commits. */
     private static final String CONFIRMING = "confirming-followers";
 
-    record Wait(double position, Instant since) {}
+    /** The primary's settings make a commit wait until the standby has replayed it. */
+    private static final String AWAITS_REPLAY = "commits-await-replay";
+
+    private static final String REPLAYED = "replayed-position";
+
+    /** The position is the replayed one if the standby waits at its replay, and otherwise the received one. */
+    record Wait(double position, boolean atReplay, Instant since) {}
 
     StandbyWaits with(ObservedMember scraped, @Nullable ObservedMember primary) {
         MemberReading reading = scraped.lastSuccess();
         if (reading == null || !scraped.up()) {
             return this;
         }
-        double position = scraped.signals().get(Signal.COMMIT_INDEX);
+        Wait known = waits.get(scraped.name());
+        boolean atReplay =
+                primary != null && primary.signals().isTrue(AWAITS_REPLAY) && hasStoppedReplay(scraped, known);
+        double position =
+                atReplay ? scraped.signals().get(REPLAYED) : scraped.signals().get(Signal.COMMIT_INDEX);
         boolean behind = primary != null
                 && lists(primary, scraped)
                 && position < primary.signals().get(Signal.COMMIT_INDEX);
-        Wait known = waits.get(scraped.name());
         boolean continues = known != null
                 && known.position() == position
                 && !reading.restarted()
@@ -39,8 +48,20 @@ record StandbyWaits(Map<String, Wait> waits) {
             return this;
         }
         Map<String, Wait> next = new HashMap<>(waits);
-        next.compute(scraped.name(), (name, before) -> behind ? new Wait(position, reading.answeredAt()) : null);
+        next.compute(
+                scraped.name(), (name, before) -> behind ? new Wait(position, atReplay, reading.answeredAt()) : null);
         return new StandbyWaits(next);
+    }
+
+    /** The received WAL can end inside a record, which cannot be replayed yet. So more must have arrived behind it. */
+    private static boolean hasStoppedReplay(ObservedMember standby, @Nullable Wait known) {
+        double replayed = standby.signals().get(REPLAYED);
+        MemberReading previous = standby.previousSuccess();
+        return (known != null && known.atReplay() && known.position() == replayed)
+                || (previous != null
+                        && previous.signals().get(REPLAYED) == replayed
+                        && previous.signals().get(Signal.COMMIT_INDEX) > replayed
+                        && standby.increase(Signal.COMMIT_INDEX) > 0);
     }
 
     StandbyWaits retain(Set<String> members) {

@@ -10,7 +10,7 @@ import io.quorumwatch.state.StalledStandbys;
 import java.time.Instant;
 import java.util.List;
 
-/** Commits wait for a synchronous standby that stays connected, but receives no WAL. */
+/** Commits wait for a synchronous standby that stays connected, but confirms no WAL. */
 public final class StandbyDiagnosis implements Diagnosis {
 
     private static final String CAUSE = "sync-standby-stalled";
@@ -29,7 +29,7 @@ public final class StandbyDiagnosis implements Diagnosis {
                         List.of(
                                 Fact.observed(() -> primary.name() + " needs " + standby + " to confirm its commits"),
                                 Fact.observed(() ->
-                                        standby + " is behind, and has received no WAL for longer than loop_wait")),
+                                        standby + " is behind, and has confirmed no WAL for longer than loop_wait")),
                         () -> Step.of(CAUSE, file.member(standby))))
                 .toList();
     }

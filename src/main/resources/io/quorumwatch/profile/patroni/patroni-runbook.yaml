@@ -56,14 +56,16 @@ causes:
       action: {inspect: log}
       then: {inspect: process}
   sync-standby-stalled:
-    summary: A synchronous standby stays connected but receives no WAL, so every commit waits.
+    summary: A synchronous standby stays connected but confirms no WAL, so every commit waits.
     proof: The primary lists too few other synchronous standbys, and this one has stood still behind it for longer than loop_wait.
-    explains: [member-not-serving, no-serving-member, client-check-failing, member-lagging, quorum-margin, progress]
+    explains: [member-not-serving, no-serving-member, client-check-failing, member-lagging, quorum-margin, progress, replay-stalled,
+      cluster-not-ready]
     before: member-stopped
     remedy:
-      brief: Check the disk of {member} on {host}, and its network path to the primary. If both work, restart {member}.
+      brief: Check the disk of {member} on {host}, its network path to the primary, and its replay. If they show no reason, restart {member}.
       step: >-
-        Check the disk of {member} on {host} (`df`, `iostat -x 1 5`), and its network path to the primary. If both work, restart {member}.
+        Check the disk of {member} on {host} (`df`, `iostat -x 1 5`), and its network path to the primary. With `remote_apply`, a long
+        query in its pg_stat_activity or a paused replay also blocks commits. If you find no reason, restart {member}.
         Commits resume when it receives WAL again, or when another standby has taken its place.
       action: [{inspect: [disk, network]}, {restart: member}]
   wal-left-behind:

@@ -137,6 +137,7 @@ signals:
       query: >-
         contains(['local', 'Local', 'LOCAL', 'off', 'Off', 'OFF', 'false', 'False', 'FALSE', 'no', 'No', 'NO', '0'],
         to_string(not_null(postgresql.parameters.synchronous_commit, 'on')))
+  commits-await-replay: [{request: config, field: /postgresql/parameters/synchronous_commit, equals: [remote_apply, REMOTE_APPLY], missing: 0}]
   loop-wait: [{request: config, field: /loop_wait, missing: 10}]
   watchdog-failed: [{request: status, field: /watchdog_failed, missing: 0}]
   # A query that yields null leaves the decision to the next source. A boolean tag overrides its priority.
