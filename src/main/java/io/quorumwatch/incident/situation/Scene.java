@@ -205,6 +205,14 @@ public record Scene(
         return stoppedMembers().filter(each -> needed && stoppedSides().isEmpty());
     }
 
+    /** One that has stopped, like the members that service needs, is left to the step that says which of them to start. */
+    Stream<Candidate> formerLeaders() {
+        return proven(Condition.SPLIT_BRAIN_RISK.key())
+                .filter(each -> neededMembers()
+                        .noneMatch(needed ->
+                                Objects.equals(needed.id().subject(), each.id().subject())));
+    }
+
     Stream<Candidate> stoppedMembers() {
         return proven(Cause.MEMBER_STOPPED)
                 .filter(each -> !distractsFromMissingVoter(each.id().subject()));

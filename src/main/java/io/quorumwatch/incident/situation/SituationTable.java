@@ -3,7 +3,6 @@ package io.quorumwatch.incident.situation;
 import static io.quorumwatch.incident.situation.Row.row;
 
 import io.quorumwatch.bus.IncidentFact.Kind;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.incident.diagnosis.Candidate;
 import io.quorumwatch.incident.situation.Row.Title;
@@ -22,10 +21,7 @@ public final class SituationTable {
             row("maintenance", "A maintenance window covers every firing condition", Scene::maintenance),
             row("split-brain", "Two sides accept writes", s -> s.proven("shared-id", "split-brain"))
                     .beforeAnyPage(),
-            row(
-                            "former-leader",
-                            "A replaced leader is unreachable, and may still accept writes",
-                            s -> s.proven(Condition.SPLIT_BRAIN_RISK.key()))
+            row("former-leader", "A replaced leader is unreachable, and may still accept writes", Scene::formerLeaders)
                     .beforeAnyPage(),
             row(
                             "cluster-reset",
