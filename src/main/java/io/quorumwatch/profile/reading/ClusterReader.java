@@ -101,6 +101,11 @@ public final class ClusterReader implements LookReader {
     }
 
     @Override
+    public int peerPort(Look scrape) {
+        return deriver.peerPort(scrape);
+    }
+
+    @Override
     public boolean readsDate() {
         return clocks != null;
     }

@@ -41,6 +41,11 @@ public interface Deriver {
         return ProbePlan.CONNECTION_ONLY;
     }
 
+    /** See {@link io.quorumwatch.source.scrape.LookReader#peerPort}. */
+    default int peerPort(Look scrape) {
+        return 0;
+    }
+
     /** Adds what the responses in {@link Look#probe()} say to the reading of a successful scrape. */
     default MemberReading enrich(MemberReading reading, Look look, PageIndex page) {
         return reading;

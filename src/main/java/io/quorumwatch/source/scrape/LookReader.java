@@ -62,6 +62,11 @@ public interface LookReader {
         return ProbePlan.CONNECTION_ONLY;
     }
 
+    /** The member's port for its peers, if the scrape names it but does not show whether it uses TLS; otherwise 0. */
+    default int peerPort(Look scrape) {
+        return 0;
+    }
+
     /** The cluster has these members from now on, all else being the same; what is remembered of those that left is forgotten. */
     default void change(ClusterConfig cluster) {}
 

@@ -44,6 +44,9 @@ final class PeerCertificates {
         private Instant readAt = Instant.MIN;
         private boolean running;
         private int failures;
+
+        /** Whether it is not known to be meant for TLS. Such a port also serves elections, so a fault does not expedite its check. */
+        private boolean optional;
     }
 
     private final Function<URI, Future<PeerCertificate>> handshake;
@@ -64,14 +67,29 @@ final class PeerCertificates {
     /** Stores the URLs of one member's list. Lists can differ, so a URL is dropped only when none has had it for a while. */
     void listed(List<URI> urls, Instant now) {
         ports.values()
-                .removeIf(port ->
-                        port.listedAt.plus(probeInterval.multipliedBy(3)).isBefore(now));
+                .removeIf(port -> port.listedAt
+                        .plus(port.optional ? RETENTION : probeInterval.multipliedBy(3))
+                        .isBefore(now));
         for (URI url : urls) {
             if (ports.size() < MAX_PORTS || ports.containsKey(url)) {
                 ports.computeIfAbsent(url, key -> new Port()).listedAt = now;
             }
         }
         checkDue(now);
+    }
+
+    /**
+     * Stores a port on the host of a member that may or may not use TLS. A plain port takes a handshake for a peer's greeting, so it gets no second
+     * one, unless another port of the cluster has shown a certificate.
+     */
+    void mayUseTls(URI member, int number, Instant now) {
+        URI url = URI.create("tls://" + UrlHost.host(member) + ":" + number);
+        if (ports.size() < MAX_PORTS || ports.containsKey(url)) {
+            Port port = ports.computeIfAbsent(url, key -> new Port());
+            port.optional = true;
+            port.listedAt = now;
+        }
+        listed(List.of(url), now);
     }
 
     /** Asks for new results, because a member fails or restart advice is needed. No port is checked twice in one probe interval. */
@@ -88,7 +106,10 @@ final class PeerCertificates {
 
     private void checkDue(Instant now) {
         ports.forEach((url, port) -> {
-            boolean urgent = urgentAt.isAfter(port.startedAt)
+            if (port.optional && isPlain(port)) {
+                return;
+            }
+            boolean urgent = (urgentAt.isAfter(port.startedAt) && !port.optional)
                     || (port.failures > 0 && port.failures <= MAX_RETRIES)
                     || (port.result != null && port.result.invalidAt(now));
             Duration interval = urgent || probeInterval.compareTo(QUIET_INTERVAL) > 0 ? probeInterval : QUIET_INTERVAL;
@@ -96,6 +117,12 @@ final class PeerCertificates {
                 check(url, port, now);
             }
         });
+    }
+
+    private boolean isPlain(Port port) {
+        return port.result != null
+                && PeerHandshake.NO_TLS.equals(port.result.unchecked())
+                && ports.values().stream().allMatch(other -> other.readAt.equals(Instant.MIN));
     }
 
     private void check(URI url, Port port, Instant now) {
@@ -112,7 +139,10 @@ final class PeerCertificates {
                 port.readAt = now;
             }
             if (result.expiry() != null || port.readAt.plus(RETENTION).isBefore(now)) {
-                port.result = result;
+                // Whether its peers compare names is a setting that the agent cannot read.
+                port.result = port.optional && result.wrongName()
+                        ? new PeerCertificate(result.url(), result.expiry(), false, null)
+                        : result;
             }
         });
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.config.UrlHost;
@@ -8,7 +9,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.TrustOptions;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -18,6 +22,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,11 @@ import org.jspecify.annotations.Nullable;
  * neither credentials nor data, and needs no client certificate where the server demands one.
  */
 final class PeerHandshake {
+
+    /** Why a port that has accepted and then ended the connection has no result. */
+    static final String NO_TLS = "the agent gets no TLS handshake from that port";
+
+    private static final String NO_RESPONSE = "the agent gets no response from that port";
 
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
@@ -49,9 +59,17 @@ final class PeerHandshake {
                     return Future.succeededFuture(
                             certificate == null
                                     ? PeerCertificate.skipped(
-                                            url.toString(), "the agent gets no TLS handshake from that port")
+                                            url.toString(), isUnanswered(ended.cause()) ? NO_RESPONSE : NO_TLS)
                                     : describe(url.toString(), host, certificate));
                 });
+    }
+
+    private static boolean isUnanswered(Throwable failure) {
+        return failure instanceof ConnectException
+                || failure instanceof NoRouteToHostException
+                || failure instanceof UnknownHostException
+                || failure instanceof TimeoutException
+                || failure.getCause() instanceof SslHandshakeTimeoutException;
     }
 
     static PeerCertificate describe(String url, String host, X509Certificate certificate) {

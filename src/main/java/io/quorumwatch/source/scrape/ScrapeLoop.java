@@ -189,6 +189,10 @@ final class ScrapeLoop implements MemberLoop {
         droppedLines.onScrape(scrape, clock.nanos());
         checkers.forEach(checker -> checker.onReading(reading));
         prober.onScrape(scrape.failure(), reading.restarted());
+        int peerPort = shared.fetching().reader().peerPort(scrape);
+        if (peerPort > 0) {
+            shared.peers().mayUseTls(Objects.requireNonNull(member.metrics()), peerPort, clock.wall());
+        }
         habit.looked(scrape.failure(), reading.restarted());
         if (scrape.failure() == ScrapeFailure.CLOSED && !scrape.extra()) {
             onClose();

@@ -76,6 +76,9 @@ signals:
   vote-group: [*checked]
   vote-weight: [*checked]
   vote-group-weight: [*checked]
+  # Of the certificate at the election port. Absent without sslQuorum.
+  quorum-certificate-hours: [*checked]
+  quorum-certificate-expired: [*checked]
   client-port: [{request: configuration, field: /client_port}]
   # The writes and sessions of this server's own clients. Each second name is that of the Prometheus metrics provider.
   write-activity: [{request: monitor, field: /cnt_updatelatency}, {request: monitor, field: /updatelatency_count}]
@@ -112,6 +115,11 @@ restart-advice:
       message: >-
         {member} leads without data that a stopped server has, and overwrites a server that joins. Copy the data of every server first. If you
         restored on purpose, go on without approval. Otherwise stop the servers that lack the data, which needs no approval either.
+    - signal: quorum-certificate-expired
+      of: any
+      message: >-
+        The quorum certificate of {member} has expired, so a restarted server could not reconnect. Renew it on all servers, and restart them
+        without approval. If most have expired, plan a short outage and restart all together.
   warn:
     - unless-known: vote-groups
       message: The agent could not read the voting weights, and counts all votes equally. If zoo.cfg has weight or group lines, check yourself that a quorum remains.
@@ -157,6 +165,28 @@ rules:
     description: >-
       The leader's zxid has fallen. The condition lasts while a server that had more has not joined, and otherwise until the old zxid is
       reached or for 15 minutes. Its end does not mean that the data is back.
+  quorum-certificate-expiring:
+    value: quorum-certificate-hours
+    below: 336
+    when: [{value: quorum-certificate-expired, below: 1}]
+    worsened-by-restart: none
+    blind-spot: none
+    summary: "the quorum certificate of {member} expires soon"
+    description: The certificate at its election port is valid for less than {threshold} more hours.
+    remedy: Renew the certificate in `ssl.quorum.keyStore.location` of {member}. Without `sslQuorumReloadCertFiles`, only its next start loads it.
+    action: {repair: certificates}
+  quorum-certificate-expired:
+    value: quorum-certificate-expired
+    above: 0
+    for: {page: 0s}
+    worsened-by-restart: none
+    blind-spot: none
+    summary: "the quorum certificate of {member} has expired"
+    description: Open links still work, but the next election or restart can stop the ensemble.
+    remedy: >-
+      Renew the certificate in `ssl.quorum.keyStore.location` on all servers first. Then load it on each, which needs no approval. If
+      most have expired, expect a short outage, and do so on all together.
+    action: {repair: certificates}
   fsync-slow:
     value: {ratio: [{rate: fsync-milliseconds, window: 20s}, {rate: fsyncs, window: 20s}]}
     above: 500

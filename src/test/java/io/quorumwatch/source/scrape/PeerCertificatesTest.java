@@ -42,6 +42,31 @@ class PeerCertificatesTest {
     }
 
     @Test
+    void aPortThatMayBePlainGetsOneHandshake() {
+        presented = PeerCertificate.skipped("tls://10.0.0.1:3888", PeerHandshake.NO_TLS);
+
+        listElectionPortDuringAFault(900);
+
+        assertThat(contacted).containsExactly(URI.create("tls://10.0.0.1:3888"));
+    }
+
+    @Test
+    void neitherAFaultNorAnotherNameExpeditesTheCheckOfAnElectionPort() {
+        presented = new PeerCertificate("tls://10.0.0.1:3888", presented.expiry(), true, null);
+
+        listElectionPortDuringAFault(600);
+
+        assertThat(contacted).hasSize(3);
+    }
+
+    private void listElectionPortDuringAFault(int seconds) {
+        for (int second = 0; second <= seconds; second++) {
+            certificates.mayUseTls(CONFIGURED, 3888, START.plusSeconds(second));
+            certificates.expedite(START.plusSeconds(second));
+        }
+    }
+
+    @Test
     void checksAQuietClusterEveryFiveMinutes() {
         probe(0, 600);
 
