@@ -47,8 +47,9 @@ causes:
         brief: Search the log of {member} for the component that is not ready. `curl -s {url}` shows its details.
         step: >-
           {member} reports: {detail.says}. Search its log for those components, and check what they depend on, such as Postgres for the
-          database. `curl -s {url}` shows their details.
+          database. `curl -s {url}` shows their details. If one has panicked or shut down, restart {member} once you have read why.
         action: {inspect: [log, status]}
+        then: {restart: member}
       - step: &unready "Run `curl -s {url}` to see which component is not ready, then search the log of {member} for that component."
         action: {inspect: [log, status]}
   node-data-outdated:

@@ -96,6 +96,8 @@ rules:
     # Components are not ready while the node starts.
     for: {warning: 2m, page: 10m, clear-after: 30s}
     availability: affected
+    # A component that has panicked returns only with a restart.
+    worsened-by-restart: peer
     summary: "{member} reports that it is not ready"
     description: "A component is not ready, has shut down or has panicked."
   recovery-stalled:
