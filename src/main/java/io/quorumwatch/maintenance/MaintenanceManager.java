@@ -170,10 +170,17 @@ public final class MaintenanceManager extends VerticleBase {
         return settings.tokenFile();
     }
 
-    /** Validates, persists, applies and replicates a window. Fails with a {@link MaintenanceException}. */
-    public Future<Added> add(JsonObject request) {
+    /**
+     * Validates, persists, applies and replicates a window. Fails with a {@link MaintenanceException}.
+     *
+     * @param idempotencyKey if not null, the same request with the same key adds no second window
+     */
+    public Future<Added> add(JsonObject request, @Nullable String idempotencyKey) {
         return OnContext.run(context, () -> {
-            Window window = new WindowRequest(request).toWindow(settings.members(), now());
+            Window requested = new WindowRequest(request).toWindow(settings.members(), now());
+            Window window = idempotencyKey == null
+                    ? requested
+                    : requested.identifiedBy(idempotencyKey + PrivateJson.encode(request));
             return change(() -> {
                         store.add(window, now());
                         logger.atInfo()

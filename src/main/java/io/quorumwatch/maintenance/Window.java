@@ -4,6 +4,7 @@ import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.restart.Reservation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -40,6 +41,11 @@ public record Window(
 
     static Window create(Maintenance scope, @Nullable String author) {
         return new Window(randomId(), scope, author);
+    }
+
+    /** Returns the window with an id that follows from the text, so that every agent takes a repeated request for the same window. */
+    Window identifiedBy(String text) {
+        return new Window(shortId(UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))), scope, author);
     }
 
     static Window of(Reservation reservation, boolean silence, Set<String> addresses) {
@@ -83,8 +89,12 @@ public record Window(
     }
 
     private static String randomId() {
-        String random = UUID.randomUUID().toString();
-        return random.substring(random.lastIndexOf('-') + 1);
+        return shortId(UUID.randomUUID());
+    }
+
+    private static String shortId(UUID id) {
+        String text = id.toString();
+        return text.substring(text.lastIndexOf('-') + 1);
     }
 
     static Window configured(int position, Maintenance scope) {

@@ -57,7 +57,7 @@ final class MaintenanceRoutes implements RouteSet {
     }
 
     private Future<Answer> add(RoutingContext request, JsonObject body) {
-        return manager.add(body)
+        return manager.add(body, request.request().getHeader("Idempotency-Key"))
                 .map(added -> response(
                         request,
                         201,

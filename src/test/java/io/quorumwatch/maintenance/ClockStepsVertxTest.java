@@ -59,8 +59,8 @@ class ClockStepsVertxTest {
     @ParameterizedTest
     @ValueSource(ints = {3, -3})
     void aWindowSurvivesAStepAndOneThatWasEndedStaysEnded(int hours) throws Exception {
-        Window kept = await(agent.add(REQUEST)).window();
-        Window ended = await(agent.add(REQUEST)).window();
+        Window kept = await(agent.add(REQUEST, null)).window();
+        Window ended = await(agent.add(REQUEST, null)).window();
         await(agent.end(ended.id()));
 
         time.moveWall(Duration.ofHours(hours));
@@ -74,7 +74,7 @@ class ClockStepsVertxTest {
 
     @Test
     void deletesOnlyOnceTheClockHasBeenSteadyForAnHour() throws Exception {
-        await(agent.add(REQUEST));
+        await(agent.add(REQUEST, null));
         time.pass(Duration.ofHours(1));
         send("maintenance", WindowSet.EMPTY);
         time.moveWall(Duration.ofHours(3));
@@ -93,7 +93,7 @@ class ClockStepsVertxTest {
     /** Version 0.13.0 deletes by its wall clock alone. */
     @Test
     void agreesWithAPeerThatHasAlreadyDeletedTheOldEntries() throws Exception {
-        await(agent.add(REQUEST));
+        await(agent.add(REQUEST, null));
         time.moveWall(Duration.ofHours(3));
         int before = setsReceived.get();
 

@@ -46,13 +46,13 @@ class WindowReplicatorVertxTest {
 
     @Test
     void bothSidesOfASplitKeepTheirChanges() throws Exception {
-        Window shared = await(a.add(REQUEST)).window();
+        Window shared = await(a.add(REQUEST, null)).window();
         awaitEverywhere(shared);
         network.split(Set.of("a"));
 
         assertThat(await(b.end(shared.id()))).as("unconfirmed agents").isEqualTo(1);
-        Window left = await(a.add(REQUEST)).window();
-        Window right = await(b.add(REQUEST)).window();
+        Window left = await(a.add(REQUEST, null)).window();
+        Window right = await(b.add(REQUEST, null)).window();
         network.heal();
 
         awaitEverywhere(left, right);
@@ -60,13 +60,13 @@ class WindowReplicatorVertxTest {
 
     @Test
     void anAgentThatWasDownCatchesUp() throws Exception {
-        Window ended = await(b.add(REQUEST)).window();
+        Window ended = await(b.add(REQUEST, null)).window();
         awaitEverywhere(ended);
         await(vertx.undeploy(b.deploymentID()));
         network.leave("b");
 
         await(a.end(ended.id()));
-        Window added = await(a.add(REQUEST)).window();
+        Window added = await(a.add(REQUEST, null)).window();
         b = start("b");
 
         awaitEverywhere(added);
