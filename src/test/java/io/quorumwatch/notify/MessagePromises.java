@@ -80,10 +80,20 @@ public final class MessagePromises {
         }
         world.slack.messages.forEach(message -> check(message, statement(message)));
         assertThat(world.pagerDuty.messages)
+                .extracting(Message::key)
+                .filteredOn(key -> !hasStopped(key.substring(key.lastIndexOf('/') + 1)))
                 .as("the symptoms of a partition share one alert")
-                .noneMatch(message -> PARTITION_SYMPTOM.matcher(message.key()).find());
+                .noneMatch(key -> PARTITION_SYMPTOM.matcher(key).find());
         plans.forEach(this::checkChat);
         return world.webhook.messages.stream().map(MessagePromises::incident).toList();
+    }
+
+    /** A member that stops during a partition is a further failure, with a key of its own. */
+    private boolean hasStopped(String member) {
+        return world.webhook.messages.stream()
+                .flatMap(message -> incident(message).causes().stream())
+                .anyMatch(cause -> cause.cause().equals("member-stopped")
+                        && cause.subjects().contains(member));
     }
 
     private void checkChat(WatchPlan plan) {
