@@ -42,7 +42,7 @@ public enum NewsRow implements Reason {
             RowWait.NONE),
 
     OUTAGE(
-            "The cluster is down, or may serve wrong data.",
+            "An outage or a risk of wrong data has begun.",
             it -> it.begins(Statement.OUTAGE),
             RowWait.of(GATHERING)
                     .but(RowWait.NONE, "for a page's first outage", it -> it.pages() && !it.changesKnownOutage())
@@ -148,7 +148,7 @@ public enum NewsRow implements Reason {
             RowWait.GRACE),
 
     IMPROVEMENT(
-            "Service has returned or the severity has fallen, which waits because the resolution usually follows.",
+            "Service has returned or the severity has fallen, which is news if no resolution follows soon.",
             it -> it.lowersSeverity()
                     || it.ends(Statement.NOT_PROVEN)
                     || (it.ends(Statement.OUTAGE) && !it.losesSightOfOutage()),

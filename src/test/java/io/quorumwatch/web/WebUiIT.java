@@ -109,7 +109,7 @@ class WebUiIT {
         browser.type("#reason", "new disk");
         browser.type("#token", TOKEN.substring(0, 3));
         browser.click("dialog [type=submit]");
-        browser.awaitText("dialog [role=alert]", "invalid token");
+        browser.awaitText("dialog [role=alert]", "The write token is not valid");
         agent.consistently(
                 "there is no window",
                 view -> assertThat(view.get("/api/v1/maintenance").json().path("windows"))

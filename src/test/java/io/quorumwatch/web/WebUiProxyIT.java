@@ -107,6 +107,33 @@ class WebUiProxyIT {
     }
 
     @Test
+    void aProvenOutageComesBeforeAClusterThatCannotBeSeen() {
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode template = ((ObjectNode) json.at("/clusters/0"))
+                    .put("status", "not_ready")
+                    .put("looked", true)
+                    .put("starting", false);
+            template.putObject("incident")
+                    .put("id", "acme-1")
+                    .put("severity", "page")
+                    .put("opened_at", Instant.now().toString())
+                    .put("title", "acme cannot be seen");
+            ObjectNode down = template.deepCopy().put("name", "zoo");
+            down.withObjectProperty("incident")
+                    .put("title", "zoo is down")
+                    .put("down_since", Instant.now().toString());
+            json.withArrayProperty("clusters").add(down);
+        });
+        browser.open(proxy.page(""));
+
+        browser.awaitText("h1", "zoo is down");
+        assertThat(browser.texts(".clusters b")).containsExactly("zoo", "acme");
+
+        browser.type("input", "acme");
+        browser.awaitText("h1", "acme cannot be seen");
+    }
+
+    @Test
     void aRedirectToALoginSuggestsAReload() {
         browser.open(proxy.page(""));
         browser.awaitText(".heading", "acme");
@@ -161,6 +188,7 @@ class WebUiProxyIT {
         browser.awaitCount(".clusters li", 11);
         browser.click(".totals .warning");
         assertThat(browser.texts(".clusters b")).containsExactly("c120");
+        assertThat(browser.texts("h1")).containsExactly("c120 is serving");
         assertThat(proxy.requested()).noneMatch(path -> path.startsWith("/api/v1/clusters/"));
     }
 

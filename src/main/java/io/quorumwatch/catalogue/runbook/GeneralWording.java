@@ -20,6 +20,7 @@ final class GeneralWording {
             Map.entry("id", "named in the incident"),
             Map.entry("leader", "the leader of the smaller side"),
             Map.entry("link", "the failed connection"),
+            Map.entry("needed", "enough of the stopped members"),
             Map.entry("original", "its duplicate"),
             Map.entry("profile", "another system's"),
             Map.entry("says", "the log reports that a peer's ticket expires"),

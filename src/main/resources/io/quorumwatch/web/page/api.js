@@ -5,19 +5,24 @@ const TIMEOUT_MS = 8_000;
 
 /** An error response from the agent itself, as opposed to a failure to reach it. */
 export class ApiError extends Error {
-  /** @param {number} status @param {string} message */
-  constructor(status, message) {
+  /** @param {number} status @param {string} message @param {string} remedy */
+  constructor(status, message, remedy) {
     super(message);
     this.status = status;
+    this.remedy = remedy;
   }
 }
 
-/** @param {string} path @param {string} method @param {{token?: string, body?: object}} write @returns {Promise<any>} */
-export async function request(path, method = 'GET', { token, body: json } = {}) {
+/** @param {string} path @param {string} method @param {{token?: string, body?: object, key?: string}} write @returns {Promise<any>} */
+export async function request(path, method = 'GET', { token, body: json, key } = {}) {
   // Resolving against the origin drops credentials in the page's URL, which fetch rejects.
   const url = new URL(path, location.origin + location.pathname);
   // The browser needs the Authorization header for the login.
-  const headers = { ...(token && { 'X-Quorumwatch-Token': token }), ...(json && { 'Content-Type': 'application/json' }) };
+  const headers = {
+    ...(token && { 'X-Quorumwatch-Token': token }),
+    ...(json && { 'Content-Type': 'application/json' }),
+    ...(key && { 'Idempotency-Key': key }),
+  };
   const signal = AbortSignal.timeout(TIMEOUT_MS);
   // Following a redirect to another origin would look like a failed connection.
   const response = await fetch(url, { method, headers, body: JSON.stringify(json), signal, redirect: 'manual' }).catch((failure) => {
@@ -28,7 +33,7 @@ export async function request(path, method = 'GET', { token, body: json } = {}) 
   }
   const body = await response.json().catch(() => null);
   if (body?.error && body.remedy) {
-    throw new ApiError(response.status, method === 'GET' ? body.error : `${body.error}; ${body.remedy}`);
+    throw new ApiError(response.status, body.error, body.remedy);
   }
   if (response.status === 401) {
     throw new Error('a proxy rejected the login in the Authorization header (HTTP status 401); reload the page and log in');

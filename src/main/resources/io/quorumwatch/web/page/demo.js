@@ -3,7 +3,7 @@
 
 /** @import { Fault } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { clearCache, messageOf, request } from './api.js';
+import { ApiError, clearCache, messageOf, request } from './api.js';
 import { names } from './format.js';
 import { redraw } from './routes.js';
 
@@ -16,7 +16,11 @@ let outcome = '';
 
 /** @param {Promise<string>} action */
 async function report(action) {
-  outcome = await action.catch(messageOf);
+  outcome = await action.catch((failure) => {
+    // The next refresh that succeeds shows that the agent is back.
+    addEventListener('loaded', () => (outcome = outcome === messageOf(failure) && !(failure instanceof ApiError) ? '' : outcome), { once: true });
+    return messageOf(failure);
+  });
   clearCache();
   redraw();
   dispatchEvent(new Event('refresh'));

@@ -21,6 +21,8 @@ const MANY_CLUSTERS = 50;
 const state = { common: null, page: null, failure: null, receivedAt: 0 };
 let latestPoll = 0;
 let timer = 0;
+/** @type {number | null} */
+let scrollTarget = null;
 
 /** @returns {Promise<Common>} */
 async function loadCommon() {
@@ -65,7 +67,19 @@ async function poll() {
   if (thisPoll === latestPoll) {
     Object.assign(state, update);
     timer = setTimeout(poll, document.hidden || (state.common?.overview.clusters.length ?? 0) > MANY_CLUSTERS ? 5_000 : 2_000);
+    if (!update.failure) {
+      dispatchEvent(new Event('loaded'));
+    }
     draw();
+    restoreScroll();
+  }
+}
+
+/** A page is empty while it loads, so the browser cannot restore its position after Back. */
+function restoreScroll() {
+  if (scrollTarget !== null && state.page) {
+    scrollTo(0, scrollTarget);
+    scrollTarget = null;
   }
 }
 
@@ -84,7 +98,10 @@ function checkAge() {
 
 addEventListener('redraw', draw);
 addEventListener('refresh', poll);
+history.scrollRestoration = 'manual';
+addEventListener('click', () => history.replaceState({ scrollY }, ''), { capture: true });
 addEventListener('hashchange', () => {
+  scrollTarget = history.state?.scrollY ?? 0;
   state.page = null;
   draw();
   document.querySelector('main')?.focus({ preventScroll: true });

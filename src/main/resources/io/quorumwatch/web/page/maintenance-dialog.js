@@ -4,8 +4,8 @@
 /** @import { MaintenanceWindow } from './types.js' */
 /** @import { Write } from './write-dialog.js' */
 import { html, nothing } from './lit-html.js';
-import { request } from './api.js';
-import { field, openDialog } from './write-dialog.js';
+import { ApiError, request } from './api.js';
+import { NotSent, field, openDialog } from './write-dialog.js';
 
 /** @typedef {{text: string, cluster: string, members: string[]}} Scope */
 
@@ -18,22 +18,40 @@ export function startButton(scopes, writable) {
   }
   const fields = html`
     <label>Scope <select id="scope">${scopes.map(({ text }, index) => html`<option value=${index}>${text}</option>`)}</select></label>
-    <label>Duration, such as 30m or 2h <input id="duration" value="1h" required></label>
+    <label>Duration, such as 30 min or 2 h <input id="duration" value="1 h" required></label>
     <label>Reason <input id="reason" maxlength="200"></label>
     <label class="check"><input id="outage" type="checkbox"> Also silence an outage, such as quorum loss</label>`;
-  /** @type {Write} */
-  const write = (form, token) => {
+  const clusters = new Set(scopes.map(({ cluster }) => cluster));
+  const subject = clusters.size === 1 ? scopes[0].cluster : undefined;
+  const open = () => openDialog({ title: 'Start maintenance', subject, fields, write: startWindow(scopes) });
+  return html`<button class="aside" name="start-maintenance" @click=${open}>Start maintenance</button>`;
+}
+
+/** @param {Scope[]} scopes @returns {Write} */
+function startWindow(scopes) {
+  const key = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  return (form, token) => {
     const { cluster, members } = scopes[Number(field(form, 'scope').value)];
     const body = {
       clusters: [cluster],
       members,
-      for: field(form, 'duration').value.trim(),
+      for: apiDuration(field(form, 'duration').value),
       reason: field(form, 'reason').value,
       outage: field(form, 'outage').checked,
     };
-    return request(PATH, 'POST', { token, body });
+    return request(PATH, 'POST', { token, body, key }).catch(inDialogWords);
   };
-  return html`<button class="aside" name="start-maintenance" @click=${() => openDialog('Start maintenance', fields, writable, write)}>Start maintenance</button>`;
+}
+
+/** Accepts a duration as the UI writes it, such as `1 h 59 min`. @param {string} text */
+const apiDuration = (text) => text.toLowerCase().replace(/\s/g, '').replace('min', 'm');
+
+/** @param {unknown} failure @returns {never} */
+function inDialogWords(failure) {
+  if (failure instanceof ApiError && failure.message.includes('"for"')) {
+    throw new NotSent('The duration needs a unit, such as 30 min, 2 h or 1 h 30 min.');
+  }
+  throw failure;
 }
 
 /** @param {MaintenanceWindow} window @param {string} scope @param {boolean} writable */
@@ -41,5 +59,6 @@ export function endButton({ id }, scope, writable) {
   const fields = html`<p>Anything that is still failing on ${scope} will be notified.</p>`;
   /** @type {Write} */
   const write = (_, token) => request(`${PATH}/${encodeURIComponent(id)}`, 'DELETE', { token });
-  return html`<button name="end-maintenance" aria-label="End maintenance on ${scope}" @click=${() => openDialog('End maintenance', fields, writable, write)}>End</button>`;
+  const open = () => openDialog({ title: 'End maintenance', subject: scope, fields, write, writable });
+  return html`<button name="end-maintenance" aria-label="End maintenance on ${scope}" @click=${open}>End</button>`;
 }

@@ -1,11 +1,11 @@
 // @ts-check
 // Maintenance windows. Active ones appear on every page, because a forgotten window hides real faults.
 
-/** @import { Common, MaintenanceWindow, Page } from './types.js' */
+/** @import { ClusterSummary, Common, MaintenanceWindow, Page } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { count, duration, label, names } from './format.js';
 import { endButton, startButton } from './maintenance-dialog.js';
-import { badge, notice, table, time } from './widgets.js';
+import { badge, isDown, isPaging, notice, table, time } from './widgets.js';
 
 const MAX_NOTICES = 2;
 
@@ -28,25 +28,39 @@ export function maintenanceNotices({ windows, problems }, now) {
 }
 
 /** @param {Common} common @returns {Page} */
-export function maintenancePage({ overview, maintenance: { windows, writable } }) {
+export function maintenancePage({ overview, faults, maintenance: { windows, writable } }) {
   const scopes = overview.clusters.map(({ name }) => ({ text: name, cluster: name, members: [] }));
   return {
     title: 'Maintenance',
     render: (now) => html`<div class="heading"><h1>Maintenance</h1>${scopes.length ? startButton(scopes, writable) : nothing}</div>
       <section class="card">
         ${windows.length
-          ? table(['Scope', 'State', 'From', 'Until', 'Reason', 'Source', 'Action'], windows.map((each) => row(each, writable, now)))
+          ? table(['Scope', 'State', 'From', 'Until', 'Reason', 'Source', 'Action'], windows.map((each) => row(each, overview.clusters, writable, now)))
           : html`<p>No window is active or scheduled.</p>`}
         <small>A window silences notifications.
-          ${writable ? "For one member, start it on the cluster's page." : html`To start one here, set <code>http.write-token-file</code> and reload the agent.`}</small>
+          ${writable ? "For one member, start it on the cluster's page." : howToEnable(faults)}</small>
       </section>`,
   };
 }
 
-/** @param {MaintenanceWindow} entry @param {boolean} writable @param {number} now */
-const row = (entry, writable, now) => [
+/** @param {Common['faults']} faults null unless this is the demo */
+const howToEnable = (faults) => (faults ? 'The demo has none.' : html`To start one here, set <code>http.write-token-file</code> and reload the agent.`);
+
+/** An outage that no window expects suspends the windows of its cluster. @param {MaintenanceWindow} entry @param {ClusterSummary[]} clusters */
+function activeBadge(entry, clusters) {
+  const suspended = clusters
+    .filter(({ name }) => !entry.clusters.length || entry.clusters.includes(name))
+    .filter((cluster) => isDown(cluster) && isPaging(cluster.incident, cluster))
+    .filter(({ maintenance }) => !maintenance.some(({ state, outage }) => state === 'active' && outage));
+  return suspended.length
+    ? html`${badge('warning', 'Suspended')}<small class="line">By the unplanned outage of ${names(suspended.map(({ name }) => name), 3)}</small>`
+    : badge('info', 'Active');
+}
+
+/** @param {MaintenanceWindow} entry @param {ClusterSummary[]} clusters @param {boolean} writable @param {number} now */
+const row = (entry, clusters, writable, now) => [
   html`<b>${scope(entry, Infinity)}</b><small class="line">${entry.outage ? 'An outage is expected' : ''}</small>`,
-  entry.state === 'active' ? badge('info', 'Active') : label(entry.state),
+  entry.state === 'active' ? activeBadge(entry, clusters) : label(entry.state),
   entry.from ? time(entry.from, now) : '–',
   time(entry.until, now),
   html`${entry.reason ?? '–'}<small class="line">${entry.author}</small>`,

@@ -3,12 +3,15 @@
 
 /** @import { Downtime, Incident, Outage } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { count, seconds } from './format.js';
+import { capitalise, count, seconds } from './format.js';
 import { incidentUrl } from './routes.js';
 import { badge, table, time } from './widgets.js';
 
 const FIRST_ROWS = 10;
 const HEADINGS = ['Began', 'Length', 'Incident'];
+
+/** @param {Downtime} downtime */
+export const downtimeLength = ({ down_seconds: down, lower_bound: lowerBound }) => `${lowerBound ? 'at least ' : ''}${seconds(down)}`;
 
 /** @param {Downtime} downtime */
 export const downtimeNotes = ({ planned_seconds: planned, unseen_seconds: unseen }) =>
@@ -18,10 +21,10 @@ export const downtimeNotes = ({ planned_seconds: planned, unseen_seconds: unseen
 export function outageTable(outages, incidents, now) {
   const linkable = new Set(incidents.map(({ id }) => id));
   const rows = outages.map((outage) => {
-    const { from, incident, ongoing, down_seconds: down } = outage;
+    const { from, incident, ongoing } = outage;
     return [
       time(from, now),
-      html`${seconds(down)} ${ongoing ? badge('bad', 'Ongoing') : nothing}<small class="line">${downtimeNotes(outage)}</small>`,
+      html`${capitalise(downtimeLength(outage))} ${ongoing ? badge('bad', 'Ongoing') : nothing}<small class="line">${downtimeNotes(outage)}</small>`,
       incident && linkable.has(incident) ? html`<a href=${incidentUrl(incident)}>${incident}</a>` : (incident ?? 'None'),
     ];
   });

@@ -11,7 +11,7 @@ import { byName, count, duration, groupBy, moment, names } from './format.js';
 import { clusterHeadline, headline } from './headline.js';
 import { clusterUrl, currentRoute, incidentUrl, setQuery } from './routes.js';
 import { STATUS_LEGEND, rangeButtons, statusSeries, strip, stripLegend, stripSummary } from './strip.js';
-import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, isPaging, isRecovering, isStarting, messagePage, severityBadge, severityRank } from './widgets.js';
+import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, isDown, isPaging, isRecovering, isStarting, messagePage, severityBadge, severityRank } from './widgets.js';
 
 const MAX_ROWS = 500;
 const MAX_LABELS = 12;
@@ -32,7 +32,11 @@ const severity = (cluster) => (isRecovering(cluster.incident, cluster) ? 0 : sev
 
 /** @param {ClusterSummary} a @param {ClusterSummary} b */
 const worstFirst = (a, b) =>
-  Number(isPaging(b.incident, b)) - Number(isPaging(a.incident, a)) || rank(a) - rank(b) || severity(b) - severity(a) || byName(a.name, b.name);
+  Number(isPaging(b.incident, b)) - Number(isPaging(a.incident, a))
+  || rank(a) - rank(b)
+  || Number(isDown(b)) - Number(isDown(a))
+  || severity(b) - severity(a)
+  || byName(a.name, b.name);
 
 /** @param {ClusterSummary} cluster */
 const inMaintenance = (cluster) => cluster.maintenance.some(({ state }) => state === 'active');
@@ -58,7 +62,7 @@ function overview(clusters, history, now) {
   const strips = new Map(history.clusters.map((each) => [each.name, each]));
   const series = statusSeries(history);
   return html`
-    ${headline(overallHeadline(clusters), now)}
+    ${headline(overallHeadline(matching, matching.length < clusters.length), now)}
     <div class="totals" role="group" aria-label="Filter by status">
       ${STATUSES.map(({ key, tone, text }) => {
         const total = labelled.filter((cluster) => clusterTone(cluster) === tone).length;
@@ -82,13 +86,15 @@ function overview(clusters, history, now) {
       <ul class="clusters">
         ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, series.of(cluster.name), strips.get(cluster.name), now))}
       </ul>
-      ${matching.length ? nothing : html`<p class="empty">No cluster matches the filter.</p>`}
     </section>
   `;
 }
 
-/** @param {ClusterSummary[]} clusters worst first @returns {import('./headline.js').Headline} */
-function overallHeadline(clusters) {
+/** @param {ClusterSummary[]} clusters those shown, worst first @param {boolean} filtered @returns {import('./headline.js').Headline} */
+function overallHeadline(clusters, filtered) {
+  if (!clusters.length) {
+    return { tone: 'unknown', title: 'No cluster matches the filter' };
+  }
   const [worst, ...others] = clusters.filter((cluster) => cluster.incident || !(isStarting(cluster) || clusterTone(cluster) === 'good'));
   if (worst) {
     const content = clusterHeadline(worst);
@@ -96,7 +102,11 @@ function overallHeadline(clusters) {
     return { ...content, title: html`<a href=${clusterUrl(worst.name)}>${content.title}</a>`, facts };
   }
   const starting = clusters.filter(isStarting).length;
-  return starting ? { tone: 'unknown', title: `Checking ${count(starting, 'cluster')}` } : { tone: 'good', title: `All ${clusters.length} clusters are serving` };
+  if (starting) {
+    return { tone: 'unknown', title: `Checking ${count(starting, 'cluster')}` };
+  }
+  const all = `All ${clusters.length} ${filtered ? 'matching ' : ''}clusters are serving`;
+  return { tone: 'good', title: clusters.length === 1 ? `${clusters[0].name} is serving` : all };
 }
 
 /** Offers the most common labels; the text filter finds the others. @param {ClusterSummary[]} clusters @param {string[]} selected */

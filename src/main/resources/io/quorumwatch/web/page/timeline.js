@@ -6,7 +6,7 @@ import { html, nothing } from './lit-html.js';
 import { byAuthor } from './acknowledgement.js';
 import { groupBy, names, seconds } from './format.js';
 import { isFinalHold, isSupersededHold, reasonText } from './message-outcomes.js';
-import { downtimeNotes } from './outages.js';
+import { downtimeLength, downtimeNotes } from './outages.js';
 import { time } from './widgets.js';
 
 /** @typedef {{tone: Tone, title: string, note?: string}} Row */
@@ -15,10 +15,10 @@ import { time } from './widgets.js';
 const ROWS = {
   down: (event) => ({
     tone: 'bad',
-    title: `Down for ${seconds(event.down_seconds)}${event.ongoing ? ' so far' : ''}`,
+    title: `Down for ${downtimeLength(event)}${event.ongoing ? ' so far' : ''}`,
     note: downtimeNotes(event),
   }),
-  serving: (event) => ({ tone: 'good', title: `Serving again after ${seconds(event.down_seconds)}` }),
+  serving: (event) => ({ tone: 'good', title: `Serving again after ${downtimeLength(event)}` }),
   unseen: (event) => ({ tone: 'unknown', title: `Unseen for ${seconds(event.unseen_seconds)}`, note: 'No agent could tell whether the cluster served.' }),
   'member-stopped': ({ subject }) => ({ tone: 'warning', title: `${subject} stopped` }),
   'member-unreachable': ({ subject }) => ({ tone: 'warning', title: `${subject} stopped responding` }),

@@ -148,6 +148,7 @@ export interface Login {
 export interface Downtime {
   ongoing?: boolean;
   down_seconds?: number;
+  lower_bound?: boolean;
   unseen_seconds?: number;
   planned_seconds?: number;
 }

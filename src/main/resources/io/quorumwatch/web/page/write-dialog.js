@@ -2,28 +2,42 @@
 // The dialog for a change that needs the write token. The token exists only in the open dialog's field and in one request header.
 
 import { html, nothing, render } from './lit-html.js';
-import { messageOf } from './api.js';
-import { count } from './format.js';
+import { ApiError, messageOf } from './api.js';
+import { capitalise, count } from './format.js';
 import { refresh } from './routes.js';
 import { notice } from './widgets.js';
 
-/** @typedef {(form: HTMLFormElement, token: string) => Promise<{unconfirmed_agents?: number}>} Write */
+/**
+ * `retry` is true once an earlier attempt may have taken effect.
+ * @typedef {(form: HTMLFormElement, token: string, retry: boolean) => Promise<{unconfirmed_agents?: number}>} Write
+ */
+
+/**
+ * `needsToken` is false if the login authorizes the change.
+ * @typedef {{title: string, subject?: string, fields: unknown, write: Write, writable?: boolean, needsToken?: boolean}} Dialog
+ */
+
+/** The dialog has not sent the change, and says why. */
+export class NotSent extends Error {}
 
 /** @param {HTMLFormElement} form @param {string} id */
 export const field = (form, id) => /** @type {HTMLInputElement} */ (form.elements.namedItem(id));
 
-/**
- * The dialog is outside the page's template, so that a refresh does not disturb what is being typed.
- * @param {string} title @param {unknown} fields @param {boolean} writable @param {Write} write
- * @param {boolean} needsToken false if the login authorizes the change
- */
-export function openDialog(title, fields, writable, write, needsToken = true) {
+// A dialog acts on the view that opened it.
+addEventListener('hashchange', () => document.querySelector('dialog')?.remove());
+
+/** The dialog is outside the page's template, so that a refresh does not disturb what is being typed. @param {Dialog} content */
+export function openDialog({ title, subject, fields, write, writable = true, needsToken = true }) {
   const dialog = document.body.appendChild(document.createElement('dialog'));
+  const opener = document.activeElement;
+  const heading = subject ? `${title}: ${subject}` : title;
+  let retry = false;
+
   /** @param {{editable: boolean, busy?: boolean, message?: unknown}} view */
   const show = ({ editable, busy = false, message = nothing }) =>
     render(
       html`<form autocomplete="off" @submit=${submit}>
-        <h2>${title}</h2>
+        <h2>${heading}</h2>
         ${editable ? [fields, needsToken ? tokenField() : nothing] : nothing}
         <div role="alert">${message}</div>
         <p class="toolbar">
@@ -34,30 +48,62 @@ export function openDialog(title, fields, writable, write, needsToken = true) {
       dialog,
     );
 
+  /** Opens the dialog again if it was closed during the request. @param {boolean} editable @param {unknown} message */
+  function report(editable, message) {
+    show({ editable, message });
+    if (!dialog.open || !dialog.isConnected) {
+      dialog.removeAttribute('open');
+      document.body.appendChild(dialog).showModal();
+    }
+    dialog.querySelector('button')?.focus();
+  }
+
   /** @param {SubmitEvent} event */
   async function submit(event) {
     event.preventDefault();
     const form = /** @type {HTMLFormElement} */ (event.target);
+    const view = location.hash;
     show({ editable: true, busy: true });
     try {
-      const { unconfirmed_agents: missed } = await write(form, needsToken ? field(form, 'token').value.trim() : '');
+      const { unconfirmed_agents: missed } = await write(form, needsToken ? field(form, 'token').value.trim() : '', retry);
       if (missed) {
-        show({ editable: false, message: notice('warning', `Saved, but ${count(missed, 'agent')} did not confirm the change.`) });
+        report(false, notice('warning', `Saved, but ${count(missed, 'agent')} did not confirm the change.`));
       } else {
         dialog.close();
       }
     } catch (failure) {
-      show({ editable: true, message: notice('bad', `Failed: ${messageOf(failure)}.`) });
+      retry ||= mayHaveSucceeded(failure);
+      report(location.hash === view, failureNotice(failure));
     }
-    // Also after a failure: a request that timed out may have taken effect.
     refresh();
   }
 
   const disabled = notice('info', html`Writes are disabled. Set <code>http.write-token-file</code> and reload the agent.`);
   show(writable ? { editable: true } : { editable: false, message: disabled });
-  dialog.setAttribute('aria-label', title);
-  dialog.addEventListener('close', () => dialog.remove());
+  dialog.setAttribute('aria-label', heading);
+  dialog.addEventListener('close', () => {
+    dialog.remove();
+    // The change removes the button that ended a window.
+    if (!opener?.isConnected || opener.closest('table')) {
+      document.querySelector('main')?.focus({ preventScroll: true });
+    }
+  });
   dialog.showModal();
+}
+
+/** The agent itself responds with 503 when a change times out. @param {unknown} failure */
+const mayHaveSucceeded = (failure) => (failure instanceof ApiError ? failure.status >= 500 : !(failure instanceof NotSent));
+
+/** @param {unknown} failure */
+function failureNotice(failure) {
+  if (failure instanceof NotSent) {
+    return notice('warning', failure.message);
+  }
+  if (!(failure instanceof ApiError)) {
+    return notice('warning', `${capitalise(messageOf(failure))}. The change may have taken effect. It is safe to send it again.`);
+  }
+  const wrongToken = /^invalid token|^write token required/.test(failure.message);
+  return notice('bad', wrongToken ? 'The write token is not valid.' : `Failed: ${failure.message}; ${failure.remedy}.`);
 }
 
 /** Without a name, the field cannot become part of a submitted URL. A header allows only ASCII. */

@@ -69,6 +69,26 @@ public final class Browser implements AutoCloseable {
         driver.get(address.toString());
     }
 
+    public void back() {
+        driver.navigate().back();
+    }
+
+    /** Lets the page's next POST request reach its server, and then fail like a lost connection. */
+    public void loseNextReply() {
+        driver.executeScript("""
+                const send = fetch;
+                window.fetch = async (url, options) => {
+                  const response = await send(url, options);
+                  if (options.method !== 'POST') return response;
+                  window.fetch = send;
+                  throw new TypeError('lost');
+                }""");
+    }
+
+    public void clear(String selector) {
+        driver.findElement(By.cssSelector(selector)).clear();
+    }
+
     /** Sets the zone that pages see as local, by its IANA name. */
     public void useTimeZone(String zone) {
         driver.executeCdpCommand("Emulation.setTimezoneOverride", Map.of("timezoneId", zone));

@@ -1,0 +1,126 @@
+package io.quorumwatch.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.testing.browser.Browser;
+import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.HttpProbe;
+import io.quorumwatch.testing.process.RunningAgent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What the person on call reads and does in Chromium during repeated outages of real etcd. */
+class WebUiOutagesIT {
+
+    private static final String TOKEN = "s3cret-token";
+    private static final Pattern LENGTH = Pattern.compile("down for ((?:at least )?\\d[^.,]*)");
+
+    @Test
+    void eachOutageHasItsOwnIncidentAndOneLength(@TempDir Path journal) throws IOException {
+        try (EtcdCluster etcd = EtcdCluster.start(3);
+                Browser browser = Browser.start();
+                RunningAgent agent = RunningAgent.run(configuration(etcd, journal))) {
+            browser.open(agent.address());
+            browser.awaitText(".headline.good h1", "kv is serving");
+            for (int outage = 1; outage <= 2; outage++) {
+                etcd.kill(1);
+                etcd.kill(2);
+                browser.awaitText("h1", "kv is down");
+                etcd.restart(1);
+                etcd.restart(2);
+                int resolved = outage;
+                agent.eventually(
+                        "the incident resolves",
+                        view -> assertThat(view.get("/api/v1/incidents").json().findValues("resolved_at"))
+                                .filteredOn(JsonNode::isTextual)
+                                .hasSize(resolved));
+            }
+            browser.awaitCount(".outages a", 2);
+            List<String> incidents = browser.texts(".outages a");
+            assertThat(incidents).doesNotHaveDuplicates();
+
+            for (int row = 0; row < incidents.size(); row++) {
+                browser.open(agent.address().resolve("/#/incidents/" + HttpProbe.encoded(incidents.get(row))));
+                browser.awaitText(".timeline", incidents.get(row));
+                Matcher headline =
+                        LENGTH.matcher(browser.texts(".headline .facts").get(0));
+                assertThat(headline.find()).isTrue();
+                assertThat(browser.texts(".timeline b"))
+                        .filteredOn(entry -> entry.startsWith("Down for"))
+                        .containsExactly("Down for " + headline.group(1));
+                browser.back();
+                browser.awaitCount(".outages a", 2);
+                assertThat(browser.texts(".outages [data-label=Length]").get(row))
+                        .startsWithIgnoringCase(headline.group(1));
+            }
+            browser.leave();
+        }
+    }
+
+    @Test
+    void aDialogActsOnWhatTheScreenShows(@TempDir Path journal) throws IOException {
+        try (EtcdCluster etcd = EtcdCluster.start(3);
+                Browser browser = Browser.start();
+                RunningAgent agent = RunningAgent.run(configuration(etcd, journal))) {
+            HttpProbe api = new HttpProbe(agent.address());
+            browser.open(agent.address());
+            browser.awaitText(".headline.good h1", "kv is serving");
+            etcd.kill(etcd.follower());
+            browser.click(".headline a");
+            browser.awaitText("main", "Incident opened");
+
+            browser.click("[name=acknowledge]");
+            browser.awaitText("dialog h2", "Acknowledge: kv");
+            browser.back();
+            browser.awaitCount("dialog", 0);
+
+            browser.click("[name=acknowledge]");
+            String incident = HttpProbe.encoded(
+                    api.get("/api/v1/incidents").json().at("/incidents/0/id").textValue());
+            api.post(
+                    "/api/v1/incidents/" + incident + "/acknowledge",
+                    "{\"author\": \"first\", \"note\": \"new disk\"}",
+                    "Content-Type",
+                    "application/json",
+                    "X-Quorumwatch-Token",
+                    TOKEN);
+            browser.type("#author", "second");
+            browser.type("#token", TOKEN);
+            browser.click("dialog [type=submit]");
+            browser.awaitText("dialog [role=alert]", "Acknowledged by first in the meantime: new disk");
+            browser.click("dialog [type=submit]");
+            browser.awaitText("main", "Acknowledged by second");
+
+            browser.click("[name=start-maintenance]");
+            browser.type("#token", TOKEN);
+            browser.clear("#duration");
+            browser.type("#duration", "2");
+            browser.expectError("400");
+            browser.click("dialog [type=submit]");
+            browser.awaitText("dialog [role=alert]", "The duration needs a unit");
+            browser.type("#duration", " h 30 min");
+            browser.loseNextReply();
+            browser.click("dialog [type=submit]");
+            browser.awaitText("dialog [role=alert]", "may have taken effect");
+            browser.click("dialog [type=submit]");
+            browser.awaitCount("dialog", 0);
+            assertThat(api.get("/api/v1/maintenance").json().path("windows")).hasSize(1);
+            browser.leave();
+        }
+    }
+
+    private static String configuration(EtcdCluster etcd, Path journal) throws IOException {
+        Path token = Files.writeString(journal.resolve("write.token"), TOKEN);
+        return etcd.quickConfiguration("kv")
+                .replace("thresholds: {", "thresholds: {flap-seconds: 1, ")
+                .replace("directory: none", "directory: " + journal)
+                .replace("http: {", "http: {write-token-file: " + token + ", ");
+    }
+}
