@@ -91,4 +91,5 @@ zookeeper: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond
   catch-up-stuck, fsync-slow, no-serving-member, member-not-serving, member-down,
   connections-failing, client-check-failing, certificate-expiring, member-booting,
   member-unstable, watcher-blind, cluster-not-ready, own-cluster, empty-leader, zxid-regressed,
-  fsync-stalled, digest-mismatch, connections-rejected, file-descriptors-low]
+  quorum-certificate-expiring, quorum-certificate-expired, fsync-stalled, digest-mismatch,
+  connections-rejected, file-descriptors-low]

@@ -1034,6 +1034,20 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: Writes that the node forwards to the Primary are failing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: More than 0.1 proxy requests per second fail. This text quotes default thresholds; the cluster's may differ. If requests to the Primary fail too, search its log for write_failed. Otherwise check the connection from the node to its peer port. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchQuorumCertificateExpired
+        expr: quorumwatch:condition_firing:alerting{condition="quorum-certificate-expired"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the quorum certificate of the server has expired{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: Open links still work, but the next election or restart can stop the ensemble. This text quotes default thresholds; the cluster's may differ. Renew the certificate in `ssl.quorum.keyStore.location` on all servers first. Then load it on each, which needs no approval. If most have expired, expect a short outage, and do so on all together. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchQuorumCertificateExpiring
+        expr: quorumwatch:condition_firing:alerting{condition="quorum-certificate-expiring"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the quorum certificate of the server expires soon{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: The certificate at its election port is valid for less than 336 more hours. This text quotes default thresholds; the cluster's may differ. Renew the certificate in `ssl.quorum.keyStore.location` of the server. Without `sslQuorumReloadCertFiles`, only its next start loads it. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchQuorumLost
         expr: quorumwatch:condition_firing:alerting{condition="quorum-lost"}
         labels:

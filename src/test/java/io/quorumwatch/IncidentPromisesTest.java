@@ -32,6 +32,7 @@ import io.quorumwatch.cli.replay.UsableMemberPromise;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.health.ClusterLedger;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.history.OutageRecordPromise;
 import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.lab.CauseScore;
@@ -151,6 +152,7 @@ class IncidentPromisesTest {
         PinnedResults pinned = new PinnedResults();
         ServicePromises promises = new ServicePromises(recording);
         ReadinessPromise readiness = new ReadinessPromise();
+        OutageRecordPromise record = new OutageRecordPromise();
         AgreementPromise agreement = new AgreementPromise();
         List<WatchPlan> plans = config.clusters().stream()
                 .map(cluster -> PROFILES.profile(cluster).plan(cluster))
@@ -197,6 +199,7 @@ class IncidentPromisesTest {
             trace.add(state);
             promises.add(state);
             readiness.check(state);
+            record.add(state);
             oracles.computeIfAbsent(state.plan().watched(), name -> new EvaluationOracle(state.plan()))
                     .check(state);
             clusters.computeIfAbsent(state.plan().watched(), name -> new ClusterLedger(state.plan(), Instant.MIN))
@@ -229,6 +232,7 @@ class IncidentPromisesTest {
                 promises.add(incident);
                 readiness.add(incident);
                 agreement.add(incident);
+                record.add(incident);
                 messages.add(incident);
                 story.add(incident);
                 unchecked.add(incident);
@@ -245,6 +249,7 @@ class IncidentPromisesTest {
         SCORE.add(recording, messages.verify());
         assertThat(agreement.violations()).as("%s", recording).isEmpty();
         assertThat(story.violations()).as("%s", recording).isEmpty();
+        record.verify(recording);
         return Replayed.of(published, healthChanges, adviceChanges);
     }
 

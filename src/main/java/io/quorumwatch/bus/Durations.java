@@ -14,8 +14,12 @@ public record Durations(long downMs, long degradedMs, long unseenMs, int outages
 
     public static final Durations ZERO = new Durations(0, 0);
 
-    /** Less is not worth a reader's attention, and every restart of the agent adds that much. */
-    private static final long MIN_UNSEEN_MS = 5000;
+    /**
+     * Less is not worth a reader's attention, and every restart of the agent adds that much.
+     *
+     * @hidden
+     */
+    public static final long MIN_UNSEEN_MS = 5000;
 
     /** Durations without unseen time, and with one outage at most. */
     public Durations(long downMs, long degradedMs) {
@@ -24,28 +28,55 @@ public record Durations(long downMs, long degradedMs, long unseenMs, int outages
 
     /** For example, "It was down for 3 min 5 s, and degraded for 5 min." */
     public String describe() {
+        return describe(false);
+    }
+
+    /**
+     * Like {@link #describe()}, for an outage whose start may not have been seen.
+     *
+     * @hidden
+     */
+    public String describe(boolean foundDown) {
         String degraded = "degraded for " + format(degradedMs);
         if (downMs == 0) {
             return "It was " + degraded + unseen() + ".";
         }
         if (format(downMs).equals(format(degradedMs))) {
-            return "It" + down() + unseen() + ".";
+            return "It" + down(foundDown) + unseen() + ".";
         }
-        return "It" + down() + (unseen().isEmpty() ? ", and " : ", was ") + degraded + unseen() + ".";
+        return "It" + down(foundDown) + (unseen().isEmpty() ? ", and " : ", was ") + degraded + unseen() + ".";
     }
 
     /** Like {@link #describe}, with the cluster's name and without the degraded time. Empty if the cluster was always seen serving. */
     public String describeOutages(String cluster) {
+        return describeOutages(cluster, false);
+    }
+
+    /**
+     * Like {@link #describeOutages(String)}, for an outage whose start may not have been seen.
+     *
+     * @hidden
+     */
+    public String describeOutages(String cluster, boolean foundDown) {
         if (downMs > 0) {
-            return cluster + down() + unseen() + ".";
+            return cluster + down(foundDown) + unseen() + ".";
         }
         return unseenMs < MIN_UNSEEN_MS ? "" : cluster + " could not be seen for " + format(unseenMs) + ".";
     }
 
-    private String down() {
+    /**
+     * The downtime, with "at least" if the cluster may also have been down while it was not seen.
+     *
+     * @hidden
+     */
+    public String formatDowntime(boolean foundDown) {
+        return (foundDown || unseenMs >= MIN_UNSEEN_MS ? "at least " : "") + format(downMs);
+    }
+
+    private String down(boolean foundDown) {
         return outages > 1
-                ? " was down " + outages + " times, for " + format(downMs) + " in total"
-                : " was down for " + format(downMs);
+                ? " was down " + outages + " times, for " + formatDowntime(foundDown) + " in total"
+                : " was down for " + formatDowntime(foundDown);
     }
 
     private String unseen() {

@@ -82,7 +82,9 @@ public record IncidentFact(
         /** The condition in the detail has shown that several sides may have accepted writes. That alone proves no loss. */
         SPLIT,
         /** The cluster's previous incident was resolved at this time. Restarts and leader changes before it belong to that incident. */
-        PREVIOUS_RESOLUTION;
+        PREVIOUS_RESOLUTION,
+        /** The cluster was already down when the agent first saw it, so its downtime is a lower bound. */
+        FOUND_DOWN;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {
@@ -101,7 +103,8 @@ public record IncidentFact(
                     || this == SPLIT
                     || this == WAS_UNREACHABLE
                     || this == ENDED
-                    || this == PREVIOUS_RESOLUTION;
+                    || this == PREVIOUS_RESOLUTION
+                    || this == FOUND_DOWN;
         }
     }
 
@@ -114,6 +117,15 @@ public record IncidentFact(
         }
         members = List.copyOf(members);
         peers = List.copyOf(peers);
+    }
+
+    /**
+     * Whether the facts include {@link Kind#FOUND_DOWN}.
+     *
+     * @hidden
+     */
+    public static boolean foundDown(List<IncidentFact> facts) {
+        return facts.stream().anyMatch(fact -> fact.kind == Kind.FOUND_DOWN);
     }
 
     /** A fact without peers, time or detail. */

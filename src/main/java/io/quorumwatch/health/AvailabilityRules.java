@@ -5,6 +5,7 @@ import io.quorumwatch.bus.RoundFigures;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ServiceFindings;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -59,20 +61,27 @@ final class AvailabilityRules {
     /** What a cluster's verdicts add to its timeline. Data that cannot be trusted is no downtime, and neither is a recovery period. */
     static ServiceFindings findings(VerdictTable table, ClusterState state) {
         HealthPolicy policy = HealthPolicy.of(state.plan());
-        Verdict outage = table.entries().stream()
-                .filter(topic -> topic.hurts() && policy.stopsService(topic.condition()))
-                .filter(topic -> addsOutage(topic, table.entries(), policy))
-                .map(topic -> Objects.requireNonNull(topic.fired()))
-                .filter(fired -> !fired.recovering())
+        Verdict outage = active(table, policy, policy::stopsService)
                 // A split is no downtime, so it must not hide a younger verdict that is.
                 .min(Comparator.comparing((Verdict fired) -> Split.isShownBy(fired.condition(), state.plan()))
                         .thenComparing(fired -> StalledChain.isUnconfirmed(state, fired))
                         .thenComparing(Verdict::since))
                 .orElse(null);
+        Verdict doubt = active(table, policy, key -> state.plan().availability(key) == Availability.UNKNOWN)
+                .min(Comparator.comparing(Verdict::since))
+                .orElse(null);
         Verdict stall = table.verdict(Condition.ROUND_STALL.key(), null);
         RoundFigures rounds =
                 stall == null || stall.state() == VerdictState.UNKNOWN ? null : RoundFigures.of(stall.evidence());
-        return new ServiceFindings(outage, rounds == null ? null : rounds.lastAt());
+        return new ServiceFindings(outage, doubt, rounds == null ? null : rounds.lastAt());
+    }
+
+    private static Stream<Verdict> active(VerdictTable table, HealthPolicy policy, Predicate<String> conditions) {
+        return table.entries().stream()
+                .filter(topic -> topic.hurts() && conditions.test(topic.condition()))
+                .filter(topic -> addsOutage(topic, table.entries(), policy))
+                .map(topic -> Objects.requireNonNull(topic.fired()))
+                .filter(fired -> !fired.recovering());
     }
 
     private static boolean addsOutage(VerdictEntry topic, Collection<VerdictEntry> topics, HealthPolicy policy) {

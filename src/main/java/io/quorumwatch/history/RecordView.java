@@ -1,5 +1,6 @@
 package io.quorumwatch.history;
 
+import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.history.Intervals.Interval;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,9 +59,10 @@ public final class RecordView {
      * @param until when it was last seen down
      * @param servingAt the next proof of service; null while there is none
      * @param uptime of the time up to that proof
+     * @param lowerBound whether it may have been longer, because its start or a part of it was unseen
      */
     public record Outage(
-            Instant from, Instant until, @Nullable Instant servingAt, Uptime uptime) {}
+            Instant from, Instant until, @Nullable Instant servingAt, Uptime uptime, boolean lowerBound) {}
 
     private final List<Observation> observations;
     private final Instant now;
@@ -152,19 +155,27 @@ public final class RecordView {
         List<Outage> outages = new ArrayList<>();
         Instant from = null;
         Instant until = now;
+        Instant servedUntil = from();
         for (Period period : periods()) {
             if (period.state() == State.DOWN || period.state() == State.PLANNED) {
                 from = from == null ? period.from() : from;
                 until = period.until();
             } else if (period.state() == State.SERVING && from != null) {
-                outages.add(new Outage(from, until, period.from(), uptime(from, period.from())));
+                outages.add(outage(servedUntil, from, until, period.from()));
                 from = null;
             }
+            servedUntil = period.state() == State.SERVING ? period.until() : servedUntil;
         }
         if (from != null) {
-            outages.add(new Outage(from, until, null, uptime(from, until)));
+            outages.add(outage(servedUntil, from, until, null));
         }
         return outages;
+    }
+
+    private Outage outage(Instant servedUntil, Instant from, Instant until, @Nullable Instant servingAt) {
+        Uptime uptime = uptime(from, servingAt == null ? until : servingAt);
+        Duration unseen = uptime.unseen().plus(Duration.between(servedUntil, from));
+        return new Outage(from, until, servingAt, uptime, unseen.toMillis() >= Durations.MIN_UNSEEN_MS);
     }
 
     /** The members' stops and returns and the changes of leader, oldest first. */
@@ -198,24 +209,64 @@ public final class RecordView {
         return dated;
     }
 
-    /** The id of the incident that was open for most of the outage; null if there was none. */
+    /**
+     * The id of the incident that the outage belongs to; null if there was none. That is the first to outlast it: a later incident can be dated
+     * back over it, by a condition that counts earlier outages.
+     */
     public @Nullable String incidentOf(Outage outage) {
         long from = outage.from().toEpochMilli();
         long until = outage.until().toEpochMilli();
-        return spans(Kind.INCIDENT)
-                .filter(span -> span.from() < until && span.until() > from)
-                .max(Comparator.comparingLong(
-                                (Span span) -> Math.min(until, span.until()) - Math.max(from, span.from()))
-                        .thenComparing(Span::incident))
-                .map(Span::incident)
+        return incidents().entrySet().stream()
+                .filter(each ->
+                        each.getValue().from() < until && each.getValue().until() > from)
+                .min(Comparator.comparingLong((Map.Entry<String, Interval> each) ->
+                                Math.max(0, until - each.getValue().until() - RecordSampler.INTERVAL.toMillis()))
+                        .thenComparingLong(each -> each.getValue().until())
+                        .thenComparing(Map.Entry::getKey))
+                .map(Map.Entry::getKey)
                 .orElse(null);
     }
 
-    /** Like {@link #startOf}, although a condition that has returned since has lost its first start. */
+    /** The incident's outages, oldest first. In a fleet, they include those of an incident that another agent had open at the same time. */
+    public List<Outage> outagesOf(Incident incident) {
+        Instant start = recordedStartOf(incident);
+        Instant end = Objects.requireNonNullElse(incident.resolvedAt(), Instant.MAX);
+        return outages().stream()
+                .filter(each -> each.until().isAfter(start) && each.from().isBefore(end))
+                .filter(each -> !each.until().isAfter(end)
+                        || Objects.requireNonNullElse(incidentOf(each), incident.id())
+                                .equals(incident.id()))
+                .toList();
+    }
+
+    /** For how long no agent could tell whether the cluster served during the incident. */
+    public Duration unseenOf(Incident incident) {
+        Instant start = recordedStartOf(incident);
+        Instant observed = periods().stream().findFirst().map(Period::from).orElse(now);
+        return uptime(Instants.later(start, observed), Objects.requireNonNullElse(incident.resolvedAt(), now))
+                .unseen();
+    }
+
+    /** Like {@link #startOf}, but not before the previous incident ended. A condition that has returned since has lost its first start. */
     public Instant recordedStartOf(Incident incident) {
+        Map<String, Interval> incidents = incidents();
+        Interval own = incidents.remove(incident.id());
+        Instant start =
+                Instants.earlier(startOf(incident), own == null ? Instant.MAX : Instant.ofEpochMilli(own.from()));
+        return incidents.values().stream()
+                .map(other -> Instant.ofEpochMilli(other.until()))
+                .filter(incident.openedAt()::isAfter)
+                .reduce(start, Instants::later);
+    }
+
+    /** The time of each incident, by its id. */
+    private Map<String, Interval> incidents() {
         return spans(Kind.INCIDENT)
-                .filter(span -> span.incident().equals(incident.id()))
-                .map(span -> Instant.ofEpochMilli(span.from()))
-                .reduce(startOf(incident), Instants::earlier);
+                .collect(Collectors.toMap(
+                        Span::incident,
+                        Span::interval,
+                        (one, other) ->
+                                new Interval(Math.min(one.from(), other.from()), Math.max(one.until(), other.until())),
+                        HashMap::new));
     }
 }

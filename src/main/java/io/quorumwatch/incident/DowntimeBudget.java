@@ -51,8 +51,13 @@ final class DowntimeBudget {
 
     /** Unseen time earns no budget: an agent that keeps pausing sees only a part of each downtime. */
     private static Duration budget(ServiceTimeline timeline, Instant now) {
-        long unseenMs = timeline.totals().unseenMs()
-                - timeline.totalsUntil(now.minus(WINDOW)).unseenMs();
+        long unseenMs = timeline.counted().stream()
+                .filter(period -> period.kind() == ServiceTimeline.Kind.UNSEEN)
+                .mapToLong(period -> Math.max(
+                        0,
+                        Duration.between(Instants.later(period.from(), now.minus(WINDOW)), period.until())
+                                .toMillis()))
+                .sum();
         return WINDOW.minusMillis(unseenMs).dividedBy(WINDOW_PER_BUDGET);
     }
 

@@ -137,8 +137,23 @@ final class IncidentFacts {
                         Kind.OUTAGE,
                         List.of(),
                         List.of(),
-                        outages.get(outages.size() - 1).from(),
+                        state.timeline().provenStart(outages.get(outages.size() - 1)),
                         null));
+    }
+
+    /** The start is known if an earlier agent saw it. */
+    private Optional<IncidentFact> foundDown(Instant firstSymptomAt, List<IncidentFact> earlier) {
+        ServiceTimeline timeline = state.timeline();
+        return timeline.proven().stream()
+                .filter(period -> period.kind() == ServiceTimeline.Kind.DOWN)
+                .findFirst()
+                .filter(first -> first.until().isAfter(firstSymptomAt.minus(IncidentTimer.LEAD_TIME))
+                        && timeline.totalsUntil(first.from()).servingMs() == 0
+                        && earlier.stream()
+                                .filter(fact -> fact.kind() == Kind.OUTAGE)
+                                .flatMap(fact -> Stream.ofNullable(fact.since()))
+                                .noneMatch(timeline.periods().get(0).from()::isAfter))
+                .map(first -> IncidentFact.of(Kind.FOUND_DOWN, List.of()));
     }
 
     /** In its first moments an outage is too short to be listed, and the latest one is then its predecessor. */
@@ -178,9 +193,12 @@ final class IncidentFacts {
     }
 
     private List<IncidentFact> changes(Instant firstSymptomAt, List<IncidentFact> earlier) {
-        Stream<IncidentFact> seen = Stream.concat(
-                picture.changesSince(firstSymptomAt.minus(JUST_BEFORE)).stream().flatMap(IncidentFacts::ofChange),
-                file.verdicts().firing(now).stream().flatMap(this::ofVerdict));
+        Stream<IncidentFact> seen = Stream.of(
+                        foundDown(firstSymptomAt, earlier).stream(),
+                        picture.changesSince(firstSymptomAt.minus(JUST_BEFORE)).stream()
+                                .flatMap(IncidentFacts::ofChange),
+                        file.verdicts().firing(now).stream().flatMap(this::ofVerdict))
+                .flatMap(facts -> facts);
         List<IncidentFact> known = Stream.concat(
                         earlier.stream().filter(fact -> fact.kind().isChange()), seen)
                 .distinct()

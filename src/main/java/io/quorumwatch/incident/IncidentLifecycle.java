@@ -126,7 +126,9 @@ public final class IncidentLifecycle {
 
     /** After {@link #restore}, adds what the cluster's record has of the time since that snapshot. */
     void restoreDowntime(RecordView record, Instant snapshotAt) {
-        timer.catchUp(record, snapshotAt);
+        if (open != null) {
+            timer.catchUp(record, open, snapshotAt);
+        }
     }
 
     /** Makes a return of this resolved incident's conditions count as flapping, although another evaluation resolved it. */

@@ -23,7 +23,12 @@ import org.jspecify.annotations.Nullable;
 final class IncidentTimer {
 
     /** A failover can be over this long before the first symptom of its fault. */
-    private static final Duration LEAD_TIME = Duration.ofSeconds(10);
+    static final Duration LEAD_TIME = Duration.ofSeconds(10);
+
+    /** How much of an outage, and of any other time, the record can lose in a crash. */
+    private static final Duration UNSAVED_DOWNTIME = Duration.ofSeconds(10);
+
+    private static final Duration UNSAVED_TIME = Duration.ofSeconds(35);
 
     /** What earlier agents measured. */
     private Durations restored = Durations.ZERO;
@@ -40,10 +45,8 @@ final class IncidentTimer {
 
     private Totals latest = Totals.ZERO;
 
-    /** The time up to which {@link #before} counts. */
-    private Instant countedFrom = Instant.MAX;
-
-    private final UnprovenDowntime unproven = new UnprovenDowntime();
+    /** When this agent took over, until its timeline has begun. */
+    private @Nullable Instant restoredAt;
 
     private long degradedMs;
 
@@ -76,26 +79,29 @@ final class IncidentTimer {
                 stored.outages());
         startedAt = incident.openedAt();
         notBefore = now;
+        restoredAt = now;
         countedUntil = now;
     }
 
-    /** The journal has an incident as of its last change. The record also has the time from then until its agent crashed or handed over. */
-    void catchUp(RecordView record, Instant watchedUntil) {
-        RecordView.Uptime since = record.uptime(watchedUntil, record.until());
-        long downMs = since.down().toMillis();
-        long seenMs = downMs + since.serving().toMillis();
-        if (seenMs == 0) {
+    /**
+     * The journal has an incident as of its last change. The record also has the time from then until its agent crashed or handed over, and
+     * is what the incident's timeline shows. So its figures apply, unless it lacks a part of the incident.
+     */
+    void catchUp(RecordView record, Incident incident, Instant watchedUntil) {
+        List<RecordView.Outage> outages = record.outagesOf(incident);
+        long downMs = outages.stream()
+                .mapToLong(outage -> outage.uptime().down().toMillis())
+                .sum();
+        long unseenMs = record.unseenOf(incident).toMillis();
+        if (record.periods().isEmpty()
+                || downMs < restored.downMs() - UNSAVED_DOWNTIME.toMillis()
+                || unseenMs > restored.unseenMs() + UNSAVED_TIME.toMillis()) {
             return;
         }
-        List<RecordView.Outage> outages = record.outages();
-        long begun = outages.stream()
-                .filter(outage -> outage.from().isAfter(watchedUntil))
-                .count();
-        restored = new Durations(
-                restored.downMs() + downMs,
-                restored.degradedMs() + seenMs,
-                Math.max(0, restored.unseenMs() - seenMs),
-                Math.max(restored.outages() + (int) begun, downMs > 0 ? 1 : 0));
+        RecordView.Uptime since = record.uptime(watchedUntil, record.until());
+        long degradedMs =
+                restored.degradedMs() + since.down().plus(since.serving()).toMillis();
+        restored = new Durations(downMs, degradedMs, unseenMs, outages.size());
         restoredInOutage = !outages.isEmpty() && outages.get(outages.size() - 1).servingAt() == null;
     }
 
@@ -113,12 +119,14 @@ final class IncidentTimer {
     void update(ClusterState state, List<Verdict> firing, Instant now) {
         ServiceTimeline timeline = state.timeline();
         List<Period> periods = timeline.periods();
-        if (restored.equals(Durations.ZERO)) {
-            // A page for short outages is about all of them, also those that an earlier incident had.
-            notBefore = firing.stream()
-                    .filter(Condition.CLUSTER_NOT_READY::isOf)
-                    .map(Verdict::since)
-                    .reduce(notBefore, Instants::earlier);
+        if (restoredAt != null && !periods.isEmpty()) {
+            long untilFirstScrape = millis(restoredAt, periods.get(0).from());
+            restored = new Durations(
+                    restored.downMs(),
+                    restored.degradedMs(),
+                    restored.unseenMs() + untilFirstScrape,
+                    restored.outages());
+            restoredAt = null;
         }
         // A warning about an expiry can be dated long before the cluster was first seen.
         Instant watchedSince = periods.isEmpty() ? Instant.MIN : periods.get(0).from();
@@ -128,8 +136,10 @@ final class IncidentTimer {
                 .min(Comparator.naturalOrder());
         startedAt = Instants.earlier(since.orElse(now), startedAt(now));
         Instant start = Instants.later(notBefore, onset(periods, startedAt.minus(LEAD_TIME)));
-        countedFrom = Instants.earlier(countedFrom, start);
-        unproven.update(state, countedFrom);
+        if (restored.equals(Durations.ZERO)) {
+            // No incident resolves during an outage, so one that is dated back across a resolution is this incident's.
+            start = Instants.earlier(start, downtimeStart(periods, start));
+        }
         Totals earlier = timeline.totalsUntil(start);
         before = before == null ? earlier : before.min(earlier);
         latest = timeline.totals();
@@ -151,6 +161,15 @@ final class IncidentTimer {
                 .orElse(time);
     }
 
+    private static Instant downtimeStart(List<Period> periods, Instant time) {
+        return periods.stream()
+                .filter(period -> period.kind() == ServiceTimeline.Kind.DOWN
+                        && period.until().isAfter(time))
+                .map(Period::from)
+                .findFirst()
+                .orElse(time);
+    }
+
     private void endDegradedTime() {
         if (degradedSince != null) {
             degradedMs += millis(degradedSince, updatedAt);
@@ -166,8 +185,8 @@ final class IncidentTimer {
 
     Durations durations() {
         Totals base = Objects.requireNonNullElse(before, latest);
-        long down = restored.downMs() + Math.max(0, latest.downMs() - base.downMs() - unproven.millis());
-        int outages = latest.outages() - base.outages() - unproven.outages() - (restoredInOutage ? 1 : 0);
+        long down = restored.downMs() + Math.max(0, latest.downMs() - base.downMs());
+        int outages = latest.outages() - base.outages() - (restoredInOutage ? 1 : 0);
         long degraded =
                 restored.degradedMs() + degradedMs + (degradedSince == null ? 0 : millis(degradedSince, updatedAt));
         return new Durations(

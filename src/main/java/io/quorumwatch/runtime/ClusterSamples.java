@@ -94,7 +94,7 @@ final class ClusterSamples {
         FleetView.Watcher other = shownPeer(name);
         ServiceTimeline timeline = own.state().timeline();
         boolean disputed = timeline.isDown() && other != null && serves(other, now) && hasFreshScrapes(name, other);
-        return new ClusterSample(timeline.counted(), own.state(), disputed, isPlanned(name, now), incidents.open(name));
+        return new ClusterSample(timeline.proven(), own.state(), disputed, isPlanned(name, now), incidents.open(name));
     }
 
     /** The agent whose health is shown, unless it is this one. Among agents that see as much, that is the most pessimistic. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
@@ -10,6 +11,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,15 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param leader the leader at the latest proof of service
  * @param committedAt the latest commit that a follower, a write check or a leader that needs no follower has shown
  * @param pause the latest gap between two commits. A follower can show the next leader's commits before that leader is scraped
+ * @param checkedAt the start of the latest passed check that needs a leader with a quorum
  * @param soundAt when that leader last responded without a fault
  */
 record FailureOnset(
         @Nullable String leader,
         Instant committedAt,
         @Nullable Pause pause,
+        Instant checkedAt,
         Instant soundAt) {
 
-    static final FailureOnset NONE = new FailureOnset(null, Instant.MIN, null, Instant.MIN);
+    static final FailureOnset NONE = new FailureOnset(null, Instant.MIN, null, Instant.MIN, Instant.MIN);
 
     /** The signal of a follower that commits wait for. */
     private static final String SYNCHRONOUS = "synchronous";
@@ -46,7 +50,12 @@ record FailureOnset(
                 && current.up()
                 && current.name().equals(cluster.reading().member())
                 && cluster.servingHistory(current.name()).isSound();
-        return new FailureOnset(name, at, paused ? new Pause(committedAt, at) : pause, sound ? now : soundAt);
+        return new FailureOnset(
+                name,
+                at,
+                paused ? new Pause(committedAt, at) : pause,
+                Instants.later(checkedAt, lastPassed(cluster, ClientCheck.Kind.READ)),
+                sound ? now : soundAt);
     }
 
     /** Since when the leader has neither responded nor committed; now if it responds. */
@@ -56,10 +65,31 @@ record FailureOnset(
 
     /** Members keep their roles until they notice lost links, but the commits of a busy cluster stop at once. */
     Instant ofOutage(ClusterState cluster, Instant unprovenSince) {
-        boolean busy = pause != null && committedAt.isAfter(pause.until());
-        return busy && committedAt.isAfter(unprovenSince.minus(longestFailover(cluster)))
-                ? Instants.earlier(unprovenSince, notBeforeApproval(cluster, committedAt))
+        if (pause == null || !committedAt.isAfter(unprovenSince.minus(longestFailover(cluster)))) {
+            return unprovenSince;
+        }
+        ObservedMember sole = cluster.soleLeader(cluster.reading().answeredAt());
+        // Under a leader that stays in office, only writes may fail, so nothing else proves service.
+        boolean inOffice = sole != null && sole.up();
+        // Otherwise one write does not make a cluster busy, although each follower shows it at another instant.
+        Duration spread = inOffice
+                ? Duration.ZERO
+                : cluster.plan().cluster().pollEvery().multipliedBy(3).dividedBy(2);
+        Instant served =
+                lastResponseOfLostVoter(cluster, inOffice ? committedAt : Instants.later(committedAt, checkedAt));
+        return committedAt.isAfter(pause.until().plus(spread))
+                ? Instants.earlier(unprovenSince, notBeforeApproval(cluster, served))
                 : unprovenSince;
+    }
+
+    /** While a voter that the outage has taken still served, a lack of commits was only a lack of writes. */
+    private Instant lastResponseOfLostVoter(ClusterState cluster, Instant notBefore) {
+        return cluster.members().stream()
+                .filter(member -> !member.up() && cluster.membership().voters().contains(member.name()))
+                .flatMap(member -> member.name().equals(leader)
+                        ? Stream.of(soundAt)
+                        : Stream.ofNullable(member.lastSuccess()).map(MemberReading::answeredAt))
+                .reduce(notBefore, Instants::later);
     }
 
     /** A leader that is cut off responds and keeps its claim, so only the pause of its followers' commits shows when writes stopped. */
@@ -105,8 +135,12 @@ record FailureOnset(
 
     /** The start of the latest reading's write check, if it passed. */
     static Instant lastWrite(ClusterState cluster) {
+        return lastPassed(cluster, ClientCheck.Kind.WRITE);
+    }
+
+    private static Instant lastPassed(ClusterState cluster, ClientCheck.Kind kind) {
         for (ClientCheck check : cluster.reading().status().checks()) {
-            if (check.passed() && check.kind() == ClientCheck.Kind.WRITE) {
+            if (check.passed() && check.kind() == kind) {
                 return check.at();
             }
         }

@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
  * What the watchers know about a cluster's service beyond its scrapes. The cluster's next state includes it.
  *
  * @param outage the oldest verdict that means that the cluster does not serve, whatever its members show; else that of a split; or null
+ * @param doubt the oldest verdict that means that the cluster may not serve, although its members seem to; or null
  * @param lastRoundAt when the latest round was finalized, by counters or logs; null unless rounds can be seen
  */
 public record ServiceFindings(
-        @Nullable Verdict outage, @Nullable Instant lastRoundAt) {
+        @Nullable Verdict outage,
+        @Nullable Verdict doubt,
+        @Nullable Instant lastRoundAt) {
 
-    public static final ServiceFindings NONE = new ServiceFindings(null, null);
+    public static final ServiceFindings NONE = new ServiceFindings(null, null, null);
 
     /** The findings about one cluster, as a message. */
     public record Update(String cluster, ServiceFindings findings) {}

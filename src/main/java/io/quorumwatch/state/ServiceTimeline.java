@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceTimeline {
 
-    public static final ServiceTimeline EMPTY = new ServiceTimeline(Summary.NONE, List.of(), null);
+    public static final ServiceTimeline EMPTY =
+            new ServiceTimeline(ProvenDowntime.WHOLE, Summary.NONE, List.of(), null);
 
     /** Members are scraped at different instants, so a handover that no client notices can look like an outage this long. */
     static final Duration MIN_DOWNTIME = Duration.ofSeconds(2);
@@ -53,7 +54,7 @@ public final class ServiceTimeline {
             return Duration.between(from, until);
         }
 
-        private Period between(Instant start, Instant end) {
+        Period between(Instant start, Instant end) {
             return new Period(kind, start, end, evidence, lostMember);
         }
 
@@ -72,7 +73,7 @@ public final class ServiceTimeline {
             return kind == Kind.SERVING || (kind == Kind.UNSEEN && evidence.equals(Service.Reason.UNCONFIRMED.word()));
         }
 
-        private Period as(Kind other) {
+        Period as(Kind other) {
             return other == kind ? this : new Period(other, from, until, evidence, lostMember);
         }
     }
@@ -104,10 +105,10 @@ public final class ServiceTimeline {
         }
     }
 
-    /** The totals of some periods, and whether an outage was under way at their end. */
-    private record Summary(Totals totals, boolean inOutage) {
+    /** The totals of some periods, whether an outage was under way at their end, and the kind of the last. */
+    private record Summary(Totals totals, boolean inOutage, Kind last) {
 
-        static final Summary NONE = new Summary(Totals.ZERO, false);
+        static final Summary NONE = new Summary(Totals.ZERO, false, Kind.UNSEEN);
 
         /** Adds the part of a counted period that precedes a time. */
         Summary plus(Period period, Instant end) {
@@ -117,9 +118,12 @@ public final class ServiceTimeline {
             boolean down = period.kind == Kind.DOWN;
             return new Summary(
                     totals.plus(period.kind, millis, down && !inOutage && !period.until.isAfter(end)),
-                    down || (inOutage && period.kind == Kind.UNSEEN));
+                    down || (inOutage && period.kind == Kind.UNSEEN),
+                    period.kind);
         }
     }
+
+    private final ProvenDowntime margins;
 
     /** The periods that are no longer kept. */
     private final Summary dropped;
@@ -129,7 +133,8 @@ public final class ServiceTimeline {
     /** Kept apart, so that a quiet scrape copies no list. */
     private final @Nullable Period latest;
 
-    private ServiceTimeline(Summary dropped, List<Period> earlier, @Nullable Period latest) {
+    private ServiceTimeline(ProvenDowntime margins, Summary dropped, List<Period> earlier, @Nullable Period latest) {
+        this.margins = margins;
         this.dropped = dropped;
         this.earlier = earlier;
         this.latest = latest;
@@ -156,6 +161,42 @@ public final class ServiceTimeline {
             counted.add(unnoticed ? period.as(i == 0 ? Kind.UNSEEN : periods.get(i - 1).kind) : period);
         }
         return counted;
+    }
+
+    /** The {@link #counted} periods with only the {@link ProvenDowntime}. Every length that is shown comes from these. */
+    public List<Period> proven() {
+        List<Period> counted = counted();
+        return proven(counted, counted.size());
+    }
+
+    private List<Period> proven(List<Period> counted, int count) {
+        List<Period> proven = new ArrayList<>(count);
+        boolean served = dropped.last() == Kind.SERVING;
+        for (int i = 0; i < count; i++) {
+            Period period = counted.get(i);
+            if (period.kind == Kind.DOWN && !margins.equals(ProvenDowntime.WHOLE)) {
+                proven.addAll(margins.divide(period, served, i < counted.size() - 1));
+            } else {
+                proven.add(period);
+            }
+            served = period.kind == Kind.SERVING;
+        }
+        return proven;
+    }
+
+    /** When the {@link #proven} part of one of the {@link #outages} began. */
+    public Instant provenStart(Period outage) {
+        return proven().stream()
+                .filter(period -> period.kind == Kind.DOWN && period.until.isAfter(outage.from))
+                .findFirst()
+                .orElse(outage)
+                .from();
+    }
+
+    /** Returns the timeline with the margins of the cluster's present settings. */
+    ServiceTimeline withMarginsOf(ClusterState cluster) {
+        ProvenDowntime next = margins.updated(cluster);
+        return next.equals(margins) ? this : new ServiceTimeline(next, dropped, earlier, latest);
     }
 
     /** Whether the period at this index is brief unseen time between two failures. */
@@ -241,7 +282,7 @@ public final class ServiceTimeline {
 
     private Summary summaryUntil(Instant end) {
         Summary summary = dropped;
-        for (Period period : counted()) {
+        for (Period period : proven()) {
             summary = summary.plus(period, end);
         }
         return summary;
@@ -253,10 +294,10 @@ public final class ServiceTimeline {
      */
     public ServiceTimeline with(Period added) {
         if (latest == null) {
-            return new ServiceTimeline(dropped, earlier, added);
+            return new ServiceTimeline(margins, dropped, earlier, added);
         }
         if (latest.kind == added.kind && !added.from.isBefore(latest.from)) {
-            return new ServiceTimeline(dropped, earlier, latest.joining(added));
+            return new ServiceTimeline(margins, dropped, earlier, latest.joining(added));
         }
         Deque<Period> kept = new ArrayDeque<>(periods());
         Period next = added;
@@ -269,7 +310,7 @@ public final class ServiceTimeline {
             }
         }
         Instant start = periods().get(0).from;
-        return new ServiceTimeline(dropped, List.of(), next.between(start, Instants.later(start, next.until)));
+        return new ServiceTimeline(margins, dropped, List.of(), next.between(start, Instants.later(start, next.until)));
     }
 
     private static boolean isCovered(Period period, Period added) {
@@ -298,17 +339,17 @@ public final class ServiceTimeline {
             // How a brief period counts depends on the one before it, so they are dropped together.
             List<Period> counted = counted(List.copyOf(kept));
             int count = counted.get(1).length().compareTo(MIN_DOWNTIME) < 0 ? 2 : 1;
-            for (Period period : counted.subList(0, count)) {
+            for (Period period : proven(counted, count)) {
                 sum = sum.plus(period, Instant.MAX);
-                kept.removeFirst();
             }
+            counted.subList(0, count).forEach(period -> kept.removeFirst());
         }
-        return new ServiceTimeline(sum, List.copyOf(kept), next);
+        return new ServiceTimeline(margins, sum, List.copyOf(kept), next);
     }
 
     /** Returns the timeline in which the first unseen time from this moment on was downtime. */
     ServiceTimeline withDowntimeFrom(Instant from, String evidence) {
-        ServiceTimeline rebuilt = new ServiceTimeline(dropped, List.of(), null);
+        ServiceTimeline rebuilt = new ServiceTimeline(margins, dropped, List.of(), null);
         boolean found = false;
         for (Period period : periods()) {
             if (!found && period.kind == Kind.UNSEEN && period.until.isAfter(from)) {
@@ -325,6 +366,6 @@ public final class ServiceTimeline {
 
     /** Keeps the totals, but no times. */
     ServiceTimeline afterClockJump() {
-        return new ServiceTimeline(summaryUntil(Instant.MAX), List.of(), null);
+        return new ServiceTimeline(margins, summaryUntil(Instant.MAX), List.of(), null);
     }
 }

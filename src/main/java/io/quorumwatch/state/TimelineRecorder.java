@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * unseen, unless it was brief.
  *
  * @param pendingSince the start of the time without proof that is in no period yet; null while there is proof
- * @param reportedAt when a watcher last reported an outage
+ * @param reportedAt when a watcher last reported an outage, or a doubt about the service
  * @param blackout the latest one, while it may still prove to be an outage
  */
 record TimelineRecorder(
@@ -60,6 +60,7 @@ record TimelineRecorder(
      */
     TimelineRecorder with(ClusterState cluster, Evidence evidence, Service.@Nullable Reason reason, Instant now) {
         TimelineRecorder next = read(cluster, evidence, reason, now);
+        ServiceTimeline recorded = next.timeline.withMarginsOf(cluster);
         Blackout current = blackout;
         if (evidence == Evidence.BLIND && (current == null || current.servedAt() != null)) {
             current = new Blackout(unprovenSince(cluster, now), null);
@@ -67,10 +68,10 @@ record TimelineRecorder(
             current = current.served(now);
         }
         if (current != null && current.wasOutage(cluster)) {
-            ServiceTimeline corrected = next.timeline.withDowntimeFrom(current.from(), "all-restarted");
+            ServiceTimeline corrected = recorded.withDowntimeFrom(current.from(), "all-restarted");
             return new TimelineRecorder(corrected, next.onset, next.pendingSince, next.reportedAt, null);
         }
-        return new TimelineRecorder(next.timeline, next.onset, next.pendingSince, next.reportedAt, current);
+        return new TimelineRecorder(recorded, next.onset, next.pendingSince, next.reportedAt, current);
     }
 
     private Instant unprovenSince(ClusterState cluster, Instant now) {
@@ -96,6 +97,12 @@ record TimelineRecorder(
             return decided(down(cluster, round, now, "no-round"), now);
         }
         boolean unseen = reason != null && reason.isUnseen();
+        Verdict doubt = cluster.findings().doubt();
+        if (evidence == Evidence.SERVES && doubt != null) {
+            Instant from = doubt.since().isBefore(reportedAt) ? now : Instants.earlier(doubt.since(), now);
+            ServiceTimeline next = timeline.with(new Period(Kind.UNSEEN, from, now, doubt.condition(), null));
+            return new TimelineRecorder(next, onset.served(cluster, now), null, now, blackout);
+        }
         if (evidence == Evidence.SERVES) {
             return served(cluster, unseen, now);
         }
@@ -104,7 +111,7 @@ record TimelineRecorder(
             return decided(
                     down(
                             cluster,
-                            onset.ofOutage(cluster, since),
+                            timeline.isDown() ? since : onset.ofOutage(cluster, since),
                             now,
                             Objects.requireNonNull(reason).word()),
                     now);

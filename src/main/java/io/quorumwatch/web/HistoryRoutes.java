@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -125,8 +126,8 @@ final class HistoryRoutes implements RouteSet {
                         && RecordView.startOf(each).isBefore(outage.until())
                         && Objects.requireNonNullElse(each.resolvedAt(), Instant.MAX)
                                 .isAfter(outage.from()))
-                .map(Incident::id)
-                .findFirst();
+                .min(Comparator.comparing(Incident::openedAt))
+                .map(Incident::id);
     }
 
     /** Without its start, which has another name in a timeline. */
@@ -135,6 +136,7 @@ final class HistoryRoutes implements RouteSet {
                 .put("until", JsonForm.time(outage.until()))
                 .put("ongoing", outage.servingAt() == null)
                 .put("down_seconds", seconds(outage.uptime().down()))
+                .put("lower_bound", outage.lowerBound())
                 .put("unseen_seconds", seconds(outage.uptime().unseen()))
                 .put("planned_seconds", seconds(outage.uptime().planned()));
     }

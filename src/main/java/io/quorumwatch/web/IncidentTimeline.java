@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Resolution;
@@ -22,9 +23,6 @@ import java.util.Objects;
 /** What happened during an incident: its part of the cluster's record, its messages, and who acknowledged it. */
 final class IncidentTimeline {
 
-    /** Every restart of the agent leaves a shorter gap. */
-    private static final Duration MIN_UNSEEN = Duration.ofSeconds(5);
-
     private record Entry(Instant at, String kind, JsonObject fields) {}
 
     private final List<Entry> entries = new ArrayList<>();
@@ -46,10 +44,7 @@ final class IncidentTimeline {
 
     private List<JsonObject> build(List<MemberEvent> events, List<IncidentEvent> activity) {
         Instant firstSymptom = record.recordedStartOf(incident);
-        List<Outage> outages = record.outages().stream()
-                .filter(each ->
-                        each.until().isAfter(firstSymptom) && each.from().isBefore(end))
-                .toList();
+        List<Outage> outages = record.outagesOf(incident);
         Instant start = outages.isEmpty()
                 ? firstSymptom
                 : Instants.earlier(firstSymptom, outages.get(0).from());
@@ -110,7 +105,9 @@ final class IncidentTimeline {
                     "serving",
                     JsonObject.of(
                             "down_seconds",
-                            HistoryRoutes.seconds(outage.uptime().down())));
+                            HistoryRoutes.seconds(outage.uptime().down()),
+                            "lower_bound",
+                            outage.lowerBound()));
         }
     }
 
@@ -118,7 +115,7 @@ final class IncidentTimeline {
         for (Period period : record.periods()) {
             Duration length = Duration.between(period.from(), period.until());
             if (period.state() == RecordView.State.UNSEEN
-                    && length.compareTo(MIN_UNSEEN) >= 0
+                    && length.toMillis() >= Durations.MIN_UNSEEN_MS
                     && period.until().isAfter(start)
                     && period.from().isBefore(end)) {
                 add(

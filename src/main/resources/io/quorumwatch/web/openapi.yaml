@@ -471,12 +471,13 @@ paths:
                     description: Newest first. Only proof of service separates two.
                     items:
                       type: object
-                      required: [from, until, ongoing, down_seconds, unseen_seconds, planned_seconds]
+                      required: [from, until, ongoing, down_seconds, lower_bound, unseen_seconds, planned_seconds]
                       properties:
                         from: {type: string, format: date-time}
                         until: {type: string, format: date-time, description: When the cluster was last seen down.}
                         ongoing: {type: boolean, description: Whether there has been no proof of service since.}
                         down_seconds: {type: integer}
+                        lower_bound: {type: boolean, description: "Whether the outage may have been longer, because its start or a part of it was unseen."}
                         unseen_seconds: {type: integer, description: The time between its start and the next proof of service in which no agent could tell.}
                         planned_seconds: {type: integer, description: The part of `down_seconds` in maintenance windows that expect an outage.}
                         incident: {type: string, description: The id of its incident. Left out if none opened.}
@@ -716,6 +717,8 @@ paths:
       tags: [maintenance]
       summary: Add a maintenance window
       security: [{writeToken: []}, {writeTokenHeader: []}]
+      parameters:
+        - {name: Idempotency-Key, in: header, schema: {type: string}, description: A repeated request with the same key and body adds no second window.}
       requestBody:
         required: true
         description: At most 4 KiB. Requires either `clusters` or `all_clusters`, and either `for` or `until`.
@@ -1161,6 +1164,7 @@ components:
               until: {type: string, format: date-time, description: The end of `down` and `unseen`.}
               ongoing: {type: boolean, description: "Of `down`, as in the list of outages."}
               down_seconds: {type: integer, description: "Of `down`, and of the `serving` that ends it."}
+              lower_bound: {type: boolean, description: "Of `down` and `serving`, as in the list of outages."}
               unseen_seconds: {type: integer, description: Of `down` and `unseen`.}
               planned_seconds: {type: integer, description: Of `down`.}
         events:

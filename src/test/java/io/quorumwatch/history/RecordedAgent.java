@@ -97,7 +97,7 @@ final class RecordedAgent {
             return Map.of();
         }
         ClusterState state = state();
-        return Map.of("kv", new ClusterSample(state.timeline().counted(), state, false, false, null));
+        return Map.of("kv", new ClusterSample(state.timeline().proven(), state, false, false, null));
     }
 
     ClusterState state() {

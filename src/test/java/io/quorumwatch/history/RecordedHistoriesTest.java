@@ -281,6 +281,10 @@ class RecordedHistoriesTest {
             second++;
             etcd.tick();
             failed.set(second, etcd.downFor() > 0);
+            if (poll > 1 && failed.get(second - 1) && !failed.get(second)) {
+                // Service returns at an unknown time between two scrapes.
+                excused.set(second - poll, second + poll);
+            }
             if (etcd.isHidden()) {
                 excused.set(second - poll, second + SETTLING_SECONDS);
             }

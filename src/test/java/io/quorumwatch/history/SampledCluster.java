@@ -78,7 +78,7 @@ public final class SampledCluster {
     private void sample() {
         ComponentHealth health = new ComponentHealth("acme/leader", status, reason, now, now, true, Map.of());
         sampler.sample(
-                Map.of("acme", new ClusterSample(timeline.counted(), null, disputed, planned, incident)),
+                Map.of("acme", new ClusterSample(timeline.proven(), null, disputed, planned, incident)),
                 Aggregate.of(new TreeMap<>(Map.of(health.name(), health)), now, Map.of()),
                 now,
                 nanos);

@@ -7,14 +7,8 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.Signal;
-import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.history.ClusterRecords;
 import io.quorumwatch.history.SampledCluster;
-import io.quorumwatch.incident.diagnosis.Case;
-import io.quorumwatch.state.ServiceTimeline;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +43,7 @@ class IncidentTimerTest {
 
     private void restart(Incident journaled, Instant now) {
         timer.restore(journaled, journaled.at(), now);
-        timer.catchUp(acme.records.view(journaled, now), journaled.at());
+        timer.catchUp(acme.records.view(journaled, now), journaled, journaled.at());
     }
 
     private static Incident down(Instant at) {
@@ -70,39 +64,5 @@ class IncidentTimerTest {
                 null,
                 null,
                 List.of());
-    }
-
-    @Test
-    void aPageForShortOutagesCountsThoseBeforeTheLastResolution() {
-        Case cluster = Case.etcd(3).passes(10);
-        for (int outage = 0; outage < 3; outage++) {
-            cluster.leads().signal(Signal.HEARS_LEADER, 0, "m1", "m2", "m3").passes(10);
-            cluster.leads("m" + (outage % 2 + 2))
-                    .signal(Signal.HEARS_LEADER, 1, "m1", "m2", "m3")
-                    .passes(20);
-        }
-        ServiceTimeline timeline = cluster.state().timeline();
-        Condition page = Condition.CLUSTER_NOT_READY;
-        IncidentTimer next =
-                IncidentTimer.after(timeline.downtimes().get(1).until().plusSeconds(5));
-
-        next.update(
-                cluster.state(),
-                List.of(new Verdict(
-                        "acme",
-                        page.concern(),
-                        page.key(),
-                        null,
-                        VerdictState.FIRING,
-                        VerdictState.FIRING,
-                        Severity.PAGE,
-                        cluster.now(),
-                        timeline.downtimes().get(0).from(),
-                        page.key(),
-                        Map.of())),
-                cluster.now());
-
-        assertThat(next.durations().outages()).isEqualTo(3);
-        assertThat(next.durations().downMs()).isEqualTo(timeline.totals().downMs());
     }
 }

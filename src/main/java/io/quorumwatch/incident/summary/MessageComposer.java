@@ -5,6 +5,7 @@ import io.quorumwatch.bus.FirstStep;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Resolution;
@@ -53,7 +54,7 @@ public final class MessageComposer {
             sentences.add(compose("").title() + ".");
             sentences.add(
                     incident.resolution() == Resolution.RECOVERED && incident.durations() != null
-                            ? summary.durations().describe()
+                            ? summary.durations().describe(foundDown())
                             : "");
             sentences.add(incident.resolution() == Resolution.REMOVED ? "" : pastFaults(summary.pastSymptom()));
         } else {
@@ -321,10 +322,10 @@ public final class MessageComposer {
     private String pastOutage() {
         Durations durations = summary.durations();
         if (durations.outages() > 1) {
-            return durations.describeOutages(incident.watched());
+            return durations.describeOutages(incident.watched(), foundDown());
         }
         return summary.service() == Service.SERVING && durations.downMs() > 0
-                ? "Earlier, " + durations.describeOutages(incident.watched())
+                ? "Earlier, " + durations.describeOutages(incident.watched(), foundDown())
                 : "";
     }
 
@@ -344,19 +345,20 @@ public final class MessageComposer {
     /** The state with the downtime so far. */
     private String impact(boolean withRecovery) {
         Durations durations = summary.durations();
-        String downtime = Durations.format(durations.downMs());
+        // The total still grows during an outage, and a reminder repeats it.
+        String downtime = durations.formatDowntime(foundDown() || summary.service() == Service.NOT_SERVING);
         if (incident.impact() == null || durations.downMs() == 0 || summary.service() == Service.DATA_AT_RISK) {
             return state();
         }
         boolean again = withRecovery && summary.service() == Service.SERVING;
         if (durations.outages() > 1) {
-            // The total still grows during an outage, and a reminder repeats it.
-            String total = summary.service() == Service.NOT_SERVING ? "at least " + downtime : downtime;
-            return state() + (again ? " again (" : " (") + durations.outages() + " outages, " + total + " in total)";
+            return state() + (again ? " again (" : " (") + durations.outages() + " outages, " + downtime + " in total)";
         }
-        // It may also have been down while it could not be seen.
-        String bound = durations.unseenMs() > durations.downMs() ? "at least " : "";
-        return again ? state() + " again after " + bound + downtime : state();
+        return again ? state() + " again after " + downtime : state();
+    }
+
+    private boolean foundDown() {
+        return IncidentFact.foundDown(incident.facts());
     }
 
     private Message resolution(String note, String lastFault) {
@@ -373,7 +375,7 @@ public final class MessageComposer {
                         + (summary.lostData()
                                 ? ": this alert has ended, which does not mean that the data is back"
                                 : " has recovered"),
-                List.of(summary.durations().describeOutages("It"), pastFaults(lastFault), note),
+                List.of(summary.durations().describeOutages("It", foundDown()), pastFaults(lastFault), note),
                 "",
                 "");
     }

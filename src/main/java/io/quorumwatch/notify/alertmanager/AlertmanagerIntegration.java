@@ -2,6 +2,7 @@ package io.quorumwatch.notify.alertmanager;
 
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.Resolution;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** Posts alerts to Alertmanager's API, as Prometheus does. */
 public final class AlertmanagerIntegration implements Integration {
@@ -85,7 +85,7 @@ public final class AlertmanagerIntegration implements Integration {
      * Alertmanager may deliver it minutes later.
      */
     private static void addRecovery(Map<String, String> annotations, Incident content) {
-        String recovery = content.watched() + " returned to service" + downtime(content.durations());
+        String recovery = content.watched() + " returned to service" + downtime(content);
         annotations.put("recovery", recovery);
         if (content.resolution() == null) {
             annotations.put("title", recovery);
@@ -95,11 +95,12 @@ public final class AlertmanagerIntegration implements Integration {
         }
     }
 
-    private static String downtime(@Nullable Durations durations) {
+    private static String downtime(Incident content) {
+        Durations durations = content.durations();
         if (durations == null || durations.downMs() == 0) {
             return "";
         }
-        String time = Durations.format(durations.downMs());
+        String time = durations.formatDowntime(IncidentFact.foundDown(content.facts()));
         return durations.outages() > 1
                 ? " (" + durations.outages() + " outages, " + time + " in total)"
                 : " after " + time;

@@ -98,7 +98,7 @@ class PastCausesTest {
         assertThat(later.get(0).next()).contains("start it");
         assertThat(later.get(1).next()).isEqualTo("This fault is not observed now.");
         assertThat(later.get(1).supporting()).anyMatch(fact -> fact.startsWith("earlier: fsync-slow on m1 since"));
-        committee.passes(20).calms("member-down", "m2");
+        committee.answers("m2").bonds(2, "m1", "m2", "m3").passes(20).calms("member-down", "m2");
         Incident resolved = news();
         assertThat(resolved.resolved()).isTrue();
         assertThat(causes(resolved)).containsExactly("member-stopped", "disk-slow");

@@ -282,8 +282,9 @@ class IncidentSummaryTest {
         durations = new Durations(4000, 90_000, 75_000, 1);
 
         assertThat(new IncidentSummary(incident().resolvedAs(Resolution.RECOVERED, START), PLAN).text())
-                .isEqualTo("kv has recovered. It was down for 4 s, was degraded for 1 min 30 s, and could not be seen"
-                        + " for 1 min 15 s.");
+                .isEqualTo(
+                        "kv has recovered. It was down for at least 4 s, was degraded for 1 min 30 s, and could not be seen"
+                                + " for 1 min 15 s.");
     }
 
     @Test

@@ -154,6 +154,7 @@ public final class Statements {
                     OTHER,
                     THRESHOLD,
                     NOT_EVALUATED,
+                    FOUND_DOWN,
                     PREVIOUS_RESOLUTION -> member -> false;
         };
         boolean contradicted = switch (fact.kind()) {
