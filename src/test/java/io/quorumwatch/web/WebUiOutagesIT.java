@@ -84,13 +84,14 @@ class WebUiOutagesIT {
             browser.click("[name=acknowledge]");
             String incident = HttpProbe.encoded(
                     api.get("/api/v1/incidents").json().at("/incidents/0/id").textValue());
-            api.post(
+            HttpProbe.Answer first = api.post(
                     "/api/v1/incidents/" + incident + "/acknowledge",
                     "{\"author\": \"first\", \"note\": \"new disk\"}",
                     "Content-Type",
                     "application/json",
                     "X-Quorumwatch-Token",
                     TOKEN);
+            assertThat(first.status()).isEqualTo(200);
             browser.type("#author", "second");
             browser.type("#token", TOKEN);
             browser.click("dialog [type=submit]");

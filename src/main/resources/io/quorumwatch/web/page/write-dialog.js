@@ -100,7 +100,7 @@ function failureNotice(failure) {
     return notice('warning', failure.message);
   }
   if (!(failure instanceof ApiError)) {
-    return notice('warning', `${capitalise(messageOf(failure))}. The change may have taken effect. It is safe to send it again.`);
+    return notice('warning', `${capitalise(messageOf(failure))}. The change may have taken effect. It is safe to send it again unchanged.`);
   }
   const wrongToken = /^invalid token|^write token required/.test(failure.message);
   return notice('bad', wrongToken ? 'The write token is not valid.' : `Failed: ${failure.message}; ${failure.remedy}.`);
