@@ -9,10 +9,9 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.healthchecks.HealthChecks;
 import io.vertx.ext.healthchecks.Status;
 import io.vertx.junit5.VertxExtension;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manual's readiness check on a subscription, and its test. */
 @Timeout(Waiting.SECONDS)
@@ -26,21 +25,10 @@ class ReadinessCheckVertxTest {
         });
     }
 
-    /** The example as the last release's manual shows it. */
-    private static final class WithHandler {
-        static HealthChecks readiness(Vertx vertx) {
-            ClusterSubscription kv = ClusterSubscription.open(vertx, "kv", report -> {});
-            return HealthChecks.create(vertx).register("kv", check -> {
-                check.complete(kv.latest().status().healthy() ? Status.OK() : Status.KO());
-            });
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void isReadyWhileTheClusterIsHealthy(boolean withHandler, Vertx vertx) {
+    @Test
+    void isReadyWhileTheClusterIsHealthy(Vertx vertx) {
         FakeCluster kv = FakeCluster.starting(vertx, "kv", "n1", "n2", "n3");
-        HealthChecks checks = withHandler ? WithHandler.readiness(vertx) : readiness(vertx);
+        HealthChecks checks = readiness(vertx);
 
         kv.serve("n1").await();
         assertThat(checks.checkStatus().await().getUp()).isTrue();

@@ -29,6 +29,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.MessageConsumer;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -209,7 +210,11 @@ public abstract class ConcernWatcher extends VerticleBase {
             String concern =
                     clusters.values().iterator().next().judge().concern().word();
             heartbeats = new PollLoop(Timers.of(vertx), clock, ConcernJudge.HEARTBEAT, tick -> heartbeat());
-            heartbeats.start(PollLoop.phaseOf(concern, ConcernJudge.HEARTBEAT), LoopMonitor.REST_PERIOD);
+            // An immediate first heartbeat would evaluate only a part of the first round of scrapes.
+            Duration phase = PollLoop.phaseOf(concern, ConcernJudge.HEARTBEAT)
+                    .truncatedTo(ChronoUnit.SECONDS)
+                    .plus(LoopMonitor.REST_PERIOD);
+            heartbeats.start(phase, LoopMonitor.REST_PERIOD);
         } else if (pauses != null && heartbeats != null && clusters.isEmpty()) {
             pauses.close();
             pauses = null;
