@@ -31,10 +31,10 @@ causes:
     before: wrong-group
     remedy:
       - if: [detail.offset]
-        step: >-
-          Correct the clock of {member} on {host}, which is off by {detail.offset}, and enable NTP (`chronyc tracking`). A new quote does not help
-          before that.
-        action: {repair: clock}
+        check: Check the time synchronization of {member} on {host} (`chronyc tracking`), whose clock is off by {detail.offset}.
+        step: Correct the clock, and enable NTP. A new quote does not help before that.
+        action: {inspect: clock}
+        then: {repair: clock}
       - check: Compare the clocks on {host} and its peers with `chronyc tracking` or `ntpdate -q`.
         step: Then enable NTP on both sides.
         action: {inspect: clock, of: voters}
