@@ -35,4 +35,23 @@ class ReadinessCheckVertxTest {
         kv.goDown("kv is down.").await();
         assertThat(checks.checkStatus().await().getUp()).isFalse();
     }
+
+    /** The example as the last release's manual shows it. */
+    private static final class WithHandler {
+        static HealthChecks readiness(Vertx vertx) {
+            ClusterSubscription kv = ClusterSubscription.open(vertx, "kv", report -> {});
+            return HealthChecks.create(vertx).register("kv", check -> {
+                check.complete(kv.latest().status().healthy() ? Status.OK() : Status.KO());
+            });
+        }
+    }
+
+    @Test
+    void worksWithAHandlerToo(Vertx vertx) {
+        FakeCluster kv = FakeCluster.starting(vertx, "kv", "n1", "n2", "n3");
+        HealthChecks checks = WithHandler.readiness(vertx);
+
+        kv.serve("n1").await();
+        assertThat(checks.checkStatus().await().getUp()).isTrue();
+    }
 }

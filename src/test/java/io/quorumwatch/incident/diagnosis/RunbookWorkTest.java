@@ -48,7 +48,7 @@ class RunbookWorkTest {
                 .fires("round-stall")
                 .ranking()
                 .isUnknown()
-                .advises(Cause.UNKNOWN, "check that there is one leader");
+                .advises(Cause.UNKNOWN, "that exactly one server leads");
     }
 
     @Test

@@ -166,7 +166,7 @@ class UserRunbookTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
-        assertThat(examples).hasSize(6);
+        assertThat(examples).hasSize(7);
         Case.of(load(examples.get(0)), 3)
                 .firesFor("m2", "fsync-slow")
                 .ranking()
@@ -194,7 +194,8 @@ class UserRunbookTest {
         assertThat(Headlines.of(throttled.plan().catalogue())
                         .render(throttled, "disk-slow", List.of("m2"), Map.of(), Candidate.Phase.ENDED))
                 .isEqualTo("the volume of m2 was throttled");
-        assertThat(Runbook.of(load(examples.get(5))).isSharedWith("database-growing", "learner"))
+        assertThat(load(examples.get(5))).isNotNull();
+        assertThat(Runbook.of(load(examples.get(6))).isSharedWith("database-growing", "learner"))
                 .isTrue();
     }
 

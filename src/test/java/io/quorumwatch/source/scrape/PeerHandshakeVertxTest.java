@@ -53,7 +53,7 @@ class PeerHandshakeVertxTest {
 
     @Test
     void aSilentServerRunsIntoTheDeadline() throws TimeoutException {
-        assertThat(check(new NetServerOptions(), 100).unchecked()).contains("no TLS handshake");
+        assertThat(check(new NetServerOptions(), 100).unchecked()).contains("no response");
     }
 
     @ParameterizedTest
