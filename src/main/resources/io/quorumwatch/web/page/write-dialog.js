@@ -102,7 +102,7 @@ function failureNotice(failure) {
   if (!(failure instanceof ApiError)) {
     return notice('warning', `${capitalise(messageOf(failure))}. The change may have taken effect. It is safe to send it again unchanged.`);
   }
-  const wrongToken = /^invalid token|^write token required/.test(failure.message);
+  const wrongToken = failure.message.startsWith('invalid token');
   return notice('bad', wrongToken ? 'The write token is not valid.' : `Failed: ${failure.message}; ${failure.remedy}.`);
 }
 

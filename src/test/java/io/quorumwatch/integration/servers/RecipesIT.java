@@ -109,7 +109,7 @@ class RecipesIT {
             browser.type("#expiry", "In 4");
             browser.type("#token", token.substring(0, 3));
             browser.click("dialog [type=submit]");
-            browser.awaitText("dialog [role=alert]", "invalid token in the X-Quorumwatch-Token header");
+            browser.awaitText("dialog [role=alert]", "The write token is not valid");
             browser.type("#token", token.substring(3));
             browser.click("dialog [type=submit]");
             browser.awaitText("main", "Acknowledged by Ann", ", or until the incident gets worse");
