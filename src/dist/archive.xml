@@ -34,8 +34,14 @@
         <include>pom.xml</include>
         <include>scripts/kubernetes-node</include>
         <include>src/it/host/src/**</include>
+        <include>src/main/java/io/quorumwatch/Agent.java</include>
         <include>src/main/java/io/quorumwatch/bus/Addresses.java</include>
         <include>src/main/java/io/quorumwatch/custom/WatcherContext.java</include>
+        <include>src/main/java/io/quorumwatch/custom/WatcherOptions.java</include>
+        <include>src/main/java/io/quorumwatch/notify/DeliveryHolds.java</include>
+        <include>src/main/java/io/quorumwatch/raft/RaftReply.java</include>
+        <include>src/main/java/io/quorumwatch/subscriber/ClusterSubscription.java</include>
+        <include>src/main/java/io/quorumwatch/subscriber/FakeCluster.java</include>
         <include>src/main/resources/**</include>
         <include>src/test/java/io/quorumwatch/example/**</include>
         <include>src/test/java/io/quorumwatch/web/CoreAloneVertxTest.java</include>
