@@ -52,7 +52,7 @@ class ObservedClaimsTest {
     @Test
     void anElectionThatDoesNotSettleLeadsToTheClocks() {
         assertThat(step(Replayed.of("recordings/zipnet/no-leader-skew-modelled"), 30))
-                .contains("Compare the clocks");
+                .contains("Check the time synchronization of server-1", "off by 40 s");
     }
 
     @Test
