@@ -392,7 +392,7 @@ class IncidentLifecycleTest {
         assertThat(again.conditions()).hasSize(3).allMatch(IncidentCondition::firing);
         committee.calms("member-down", "m2").calms("round-stall", null);
         assertThat(news().flapping()).isTrue();
-        committee.passes(120);
+        committee.answers("m2").bonds(2, "m1", "m2", "m3").passes(120);
         assertThat(news().state()).isEqualTo(IncidentState.RESOLVED);
         committee.passes(7).firesFor("m2", "member-down");
         Incident second = news();
@@ -419,6 +419,7 @@ class IncidentLifecycleTest {
     void aStallThatWouldHaveBeenToldLongAgoKeepsNoIncidentOpen() {
         Instant lastRound = committee.now();
         Incident opened = stopsM2();
+        committee.answers("m2").bonds(2, "m1", "m2", "m3");
         committee.calms("member-down", "m2").finalizedARound(lastRound).passes(60);
         Incident resolved = news();
         assertThat(resolved.id()).isEqualTo(opened.id());

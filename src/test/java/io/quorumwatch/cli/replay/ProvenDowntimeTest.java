@@ -31,7 +31,7 @@ class ProvenDowntimeTest {
         cluster.run(900);
 
         Durations durations = cluster.incident().durations();
-        assertThat(cluster.watch.clusterState().timeline().totals().outages()).isEqualTo(3);
+        assertThat(cluster.watch.clusterState().timeline().outages()).hasSize(3);
         assertThat(durations.outages()).isEqualTo(1);
         assertThat(durations.downMs()).isBetween(60_000L, 90_000L);
     }

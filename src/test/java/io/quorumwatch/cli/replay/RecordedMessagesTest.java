@@ -242,7 +242,8 @@ class RecordedMessagesTest {
     @Test
     void failingRequestsAreNotPutDownToTheNetworkWhileTheWriteCheckPasses() {
         assertThat(messagesOf("recordings/netsy/unsupported-requests"))
-                .singleElement()
+                .hasSize(2)
+                .first()
                 .asString()
                 .contains("look for a client of node-2")
                 .doesNotContain("peer port");

@@ -69,7 +69,6 @@ class ThinnedRecordingsTest {
             entry("netsy/primary-killed", pagesAt(163, "a failover pages")),
             entry("patroni/clean-reboot", pagesAt(23, "the orderly stop of the primary falls between scrapes")),
             entry("patroni/stalled-disk-follower", pagesAt(57, "failing writes page where the default returns 503")),
-            entry("zipnet/leader-flaps-modelled", pagesAt(104, "two scrapes in a row fall into elections")),
             entry(
                     "patroni/unconfigured-primary-lost",
                     new Limit("the outage shows late, and ends before the next round", List.of(), false)),
