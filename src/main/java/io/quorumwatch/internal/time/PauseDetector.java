@@ -65,7 +65,8 @@ public final class PauseDetector {
     /** Takes both clocks, read together; returns the doubt that arises from them, or null when nothing is wrong. */
     public @Nullable AgentDoubt observe(Instant wall, long nanos) {
         Instant previousWall = lastWall;
-        long passed = nanos - lastNanos;
+        // The origin of the monotonic clock is arbitrary.
+        long passed = previousWall == null ? 0 : nanos - lastNanos;
         if (previousWall != null && passed < periodNanos && !apart(previousWall, wall, passed)) {
             return null;
         }
