@@ -21,6 +21,7 @@ rules:
   - {apiGroups: [apps], resources: [statefulsets], verbs: [get]}
   {{- if has $namespace $guarded }}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [list]}
+  - {apiGroups: [""], resources: [persistentvolumeclaims], verbs: [get]}
   {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -89,13 +89,15 @@ final class PodGuard {
             return Future.succeededFuture(approve(removal, pod, Decision.atOnce(exemption.get()), clock.wall()));
         }
         Future<Optional<String>> budget = Budgets.refusing(api, removal, pod, clock.wall());
+        Future<VolumeClaims> claims = VolumeClaims.read(api, config.namespace(), pod, view.pods());
         return Workload.read(api, config.namespace(), pod, view.pods()).compose(workload -> {
             if (workload.isTeardown(removal)) {
                 return Future.succeededFuture(approve(removal, pod, Decision.atOnce("workload-ending"), clock.wall()));
             }
             return same
-                    ? budget.compose(refusing -> facts(pod, workload)
-                            .compose(facts -> decide(removal, pod, workload, refusing, facts, reserveFor)))
+                    ? Future.all(budget, claims)
+                            .compose(both -> facts(pod, workload))
+                            .compose(facts -> decide(removal, pod, workload, budget.result(), claims.result(), facts, reserveFor))
                     : Future.failedFuture("the pod has just been replaced");
         });
     }
@@ -165,6 +167,7 @@ final class PodGuard {
             PodObject pod,
             Workload workload,
             Optional<String> budget,
+            VolumeClaims claims,
             RestartFacts facts,
             Duration reserveFor) {
         if (view.error().isPresent()) {
@@ -181,11 +184,15 @@ final class PodGuard {
             return Future.failedFuture("the pod is already gone");
         }
         GuardRules rules = new GuardRules(situation);
-        Decision decision = rules.decide(member, workload, workload.isRollout(removal, pod));
+        Decision ruled = rules.decide(member, workload, workload.isRollout(removal, pod));
         List<Reservation> recent = advisor.reservations().recent(cluster);
-        if (!decision.allowed()) {
+        if (!ruled.allowed()) {
             Refusals refusals = new Refusals(cluster, config.namespace(), view, recent, workload, situation);
-            return Future.succeededFuture(refusals.explain(decision, member, rules.mayGoInstead(member)));
+            return Future.succeededFuture(refusals.explain(ruled, member, rules.mayGoInstead(member)));
+        }
+        Decision decision = claims.review(ruled, member, situation);
+        if (!decision.allowed()) {
+            return Future.succeededFuture(decision);
         }
         if (budget.isPresent()) {
             return Future.succeededFuture(Refusals.heldBy(budget.get()));

@@ -28,7 +28,7 @@ record Workload(Intent intent, NodeState node, JsonNode statefulSet) {
     /** It deletes a pod only after its owner, of whatever kind. */
     private static final String GARBAGE_COLLECTOR = "system:serviceaccount:kube-system:generic-garbage-collector";
 
-    private static final String NAME = "[a-z0-9][a-z0-9.-]*";
+    static final String NAME = "[a-z0-9][a-z0-9.-]*";
 
     /** Karpenter and cluster-autoscaler drain a node under these taints, without cordoning it. */
     private static final Set<String> DRAIN_TAINTS = Set.of("karpenter.sh/disrupted", "ToBeDeletedByClusterAutoscaler");

@@ -51,6 +51,11 @@ final class SimulatedKubernetes implements KubernetesObjects {
     /** The pods that a budget holds which the guard can read. */
     final Set<Integer> budget = new TreeSet<>();
 
+    /** The names of the volume claims that are being deleted. */
+    final Set<String> deletedClaims = new TreeSet<>();
+
+    boolean forbidsClaims;
+
     private final SimulatedEtcd etcd;
     private final Map<Integer, ObjectNode> pods = new TreeMap<>();
     private final Map<Integer, Instant> due = new HashMap<>();
@@ -71,6 +76,13 @@ final class SimulatedKubernetes implements KubernetesObjects {
         if (path.contains("/nodes/")) {
             return Future.succeededFuture(
                     Pods.yaml("spec: {unschedulable: " + cordoned + "}").set("metadata", ANY_OBJECT));
+        }
+        if (path.contains("/persistentvolumeclaims/")) {
+            String deletion = deletedClaims.contains(name) ? "'2026-01-01T00:00:00Z'" : "null";
+            return forbidsClaims
+                    ? Future.failedFuture("403 Forbidden")
+                    : Future.succeededFuture(
+                            Pods.yaml("metadata: {name: %s, deletionTimestamp: %s}".formatted(name, deletion)));
         }
         if (name.equals("poddisruptionbudgets")) {
             return Future.succeededFuture(Pods.yaml("""
@@ -188,6 +200,7 @@ final class SimulatedKubernetes implements KubernetesObjects {
                 .put(POD_NAME, "etcd-" + index)
                 .put("controller-revision-hash", revision.name());
         pod.withObject("/spec").put("nodeName", "node");
+        pod.withArray("/spec/volumes").add(Pods.yaml("persistentVolumeClaim: {claimName: data-" + index + "}"));
         return Pods.with(pod, "/status/conditions", "[{type: Ready, status: 'True'}]");
     }
 
