@@ -97,7 +97,8 @@ final class PodGuard {
             return same
                     ? Future.all(budget, claims)
                             .compose(both -> facts(pod, workload))
-                            .compose(facts -> decide(removal, pod, workload, budget.result(), claims.result(), facts, reserveFor))
+                            .compose(facts ->
+                                    decide(removal, pod, workload, budget.result(), claims.result(), facts, reserveFor))
                     : Future.failedFuture("the pod has just been replaced");
         });
     }

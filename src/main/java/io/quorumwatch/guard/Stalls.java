@@ -25,14 +25,16 @@ final class Stalls {
     private static final Duration FOLLOWED_FOR = Duration.ofDays(1);
 
     /** These refuse in a cluster without any fault, so no incident says that something needs a person. */
-    private static final Set<String> WITHOUT_INCIDENT = Stream.concat(Stream.of(VolumeClaims.REASON), Stream.of(
-                    Reason.PROFILE_CONSTRAINT,
-                    Reason.NO_SUCCESSOR,
-                    Reason.NEEDED_TO_COMMIT,
-                    Reason.SETTING_UNKNOWN,
-                    Reason.AMBIGUOUS_ADDRESS,
-                    Reason.MEMBERSHIP_UNKNOWN)
-            .map(Reason::word))
+    private static final Set<String> WITHOUT_INCIDENT = Stream.concat(
+                    Stream.of(VolumeClaims.REASON),
+                    Stream.of(
+                                    Reason.PROFILE_CONSTRAINT,
+                                    Reason.NO_SUCCESSOR,
+                                    Reason.NEEDED_TO_COMMIT,
+                                    Reason.SETTING_UNKNOWN,
+                                    Reason.AMBIGUOUS_ADDRESS,
+                                    Reason.MEMBERSHIP_UNKNOWN)
+                            .map(Reason::word))
             .collect(Collectors.toUnmodifiableSet());
 
     /** Since when a refusal has held a rollout, and its message once that is worth a warning. */

@@ -57,11 +57,12 @@ record VolumeClaims(Map<String, List<String>> byPod) {
                 .map(name -> api.find("/api/v1/namespaces/" + namespace + "/persistentvolumeclaims/" + name)
                         .otherwise(MissingNode.getInstance()))
                 .toList();
-        return Future.all(claims).map(all -> claims.stream()
-                .map(Future::result)
-                .filter(Workload::isBeingDeleted)
-                .map(claim -> claim.at("/metadata/name").asText())
-                .toList());
+        return Future.all(claims)
+                .map(all -> claims.stream()
+                        .map(Future::result)
+                        .filter(Workload::isBeingDeleted)
+                        .map(claim -> claim.at("/metadata/name").asText())
+                        .toList());
     }
 
     /** An approval that erases a volume stands only while a majority serves from volumes that stay, as when one is replaced on purpose. */

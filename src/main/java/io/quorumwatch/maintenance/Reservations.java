@@ -229,12 +229,20 @@ public final class Reservations {
         return Optional.empty();
     }
 
-    private void requireMajority() {
+    /** Whether other agents can have granted a reservation that this one does not know. May be called from any thread. */
+    public boolean lacksMajority() {
         Membership fleet = transport == null ? null : transport.membership();
-        if (fleet != null && (fleet.joining() || fleet.agents().size() * 2 <= fleetSize())) {
+        return fleet != null && (fleet.joining() || fleet.agents().size() * 2 <= fleetSize());
+    }
+
+    private void requireMajority() {
+        if (lacksMajority()) {
             throw notReserved(
-                    "only " + fleet.agents().size() + " of " + fleetSize()
-                            + " agents are connected, and it needs a majority",
+                    "only "
+                            + Objects.requireNonNull(transport)
+                                    .membership()
+                                    .agents()
+                                    .size() + " of " + fleetSize() + " agents are connected, and it needs a majority",
                     "restore the fleet (GET /api/v1/fleet lists the agents), or set fleet.size if it has shrunk for good");
         }
     }

@@ -72,10 +72,16 @@ final class AdviceComposer {
     RestartAdvice advice(Reason reason, List<String> blocking, String explanation, String end) {
         boolean stopsProcess = reason.isSafe() && restart.mayRun();
         boolean outlasted = new LastingOutage(state, conditions, now).outlasts(reason, blocking, target.name());
+        StartWarnings start = new StartWarnings(state, target, now);
         String message = Stream.of(
                         explanation,
                         outlasted && RefusalEnd.asksOnlyToWait(reason) ? "" : end,
-                        outlasted ? adviceInLastingOutage() : RefusalEnd.lastsWithFault(reason) ? adviceInOutage() : "")
+                        outlasted ? adviceInLastingOutage() : RefusalEnd.lastsWithFault(reason) ? adviceInOutage() : "",
+                        // A stopped member is also refused while nothing confirms that it is down, and is then started
+                        // without approval.
+                        reason.isSafe() || restart.mayRun()
+                                ? ""
+                                : start.unknownPosition().orElse(""))
                 .filter(part -> !part.isBlank())
                 .collect(Collectors.joining(" "));
         RestartWarnings warnings = new RestartWarnings(state, target, repairs, conditions, now);
@@ -89,7 +95,7 @@ final class AdviceComposer {
                 restart.leaders().contains(target.name()),
                 blocking,
                 message.strip(),
-                stopsProcess ? warnings.all() : reason.isSafe() ? warnings.ofStart() : List.of(),
+                stopsProcess ? warnings.all() : reason.isSafe() ? start.all() : List.of(),
                 stopsProcess && warnings.causesOutage(),
                 RefusalEnd.nextStep(reason, situations),
                 false);

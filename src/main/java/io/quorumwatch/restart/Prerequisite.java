@@ -42,6 +42,13 @@ public record Prerequisite(String member, String text, Action action) {
         };
     }
 
+    static Prerequisite ofReservation(String member, String reserved) {
+        return new Prerequisite(
+                member,
+                "First let the reserved restart of " + reserved + " finish, or release its reservation.",
+                Action.of(Action.Kind.INSPECT, List.of(reserved), Action.Aspect.PROCESS));
+    }
+
     private static Prerequisite ofClusterHealth(
             RestartAdvice refusal, String member, List<ObservedMember> awaited, String wayOut, String cluster) {
         List<String> stopped = awaited.stream()

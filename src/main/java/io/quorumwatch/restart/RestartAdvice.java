@@ -8,6 +8,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ReportedPeers;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,6 +200,29 @@ public record RestartAdvice(
                 causesOutage,
                 nextStep,
                 true);
+    }
+
+    /** This advice from an agent that may have missed a reservation. The start of a member takes nothing from its holder. */
+    public RestartAdvice withUnknownReservations() {
+        if (!safe || reason == Reason.ALREADY_DOWN) {
+            return this;
+        }
+        List<String> all = new ArrayList<>(warnings);
+        all.add("This agent lacks a majority of its fleet, so it cannot tell whether another restart is reserved.");
+        return new RestartAdvice(
+                safe,
+                reason,
+                voters,
+                majority,
+                remaining,
+                failureTolerance,
+                leads,
+                blocking,
+                explanation,
+                all,
+                causesOutage,
+                nextStep,
+                endsByItself);
     }
 
     /** This advice, turned into a refusal by another caller's reservation. */

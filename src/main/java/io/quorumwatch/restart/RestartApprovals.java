@@ -36,7 +36,7 @@ public final class RestartApprovals {
             RestartAdvice advice = new RestartCheck(restart, dcs).advise(Instant.MIN);
             AdviceComposer composer = new AdviceComposer(restart);
             return advice.safe()
-                    ? new Decision(null, composer.price())
+                    ? approved(restart, advice, composer)
                     : new Decision(
                             Prerequisite.of(
                                     advice,
@@ -46,6 +46,17 @@ public final class RestartApprovals {
                                     state.plan().watched()),
                             "");
         };
+    }
+
+    private static Decision approved(RestartCase restart, RestartAdvice advice, AdviceComposer composer) {
+        String member = restart.target().name();
+        return restart.state().approvals().stream()
+                .filter(held -> advice.reason() != RestartAdvice.Reason.ALREADY_DOWN
+                        && !held.member().equals(member)
+                        && restart.now().isBefore(held.until()))
+                .findFirst()
+                .map(held -> new Decision(Prerequisite.ofReservation(member, held.member()), ""))
+                .orElseGet(() -> new Decision(null, composer.price()));
     }
 
     /** Returns what must come before the restart of the first of these members; empty if any of them may restart now. */

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 record RestartWarnings(
         ClusterState state, ObservedMember target, Repairs repairs, RestartConditions conditions, Instant now) {
 
+    /** Above 0 on a leader that waits for some of its followers, if the agent cannot read how many. */
+    private static final String CONFIRMATIONS_UNKNOWN = "confirmations-unknown";
+
     List<String> all() {
         List<String> warnings = new ArrayList<>();
         if (repairs.presentsExpiredCertificate()) {
@@ -23,6 +26,17 @@ record RestartWarnings(
         if (repairs.isNeededFor(RestartPolicy.Fault.MISCONFIGURED)) {
             warnings.add(
                     "Restart it only to undo or correct a change, and keep its data. If it is still loading that, let it finish.");
+        }
+        if (target.startIdleSince() != null) {
+            warnings.add("The agent cannot tell a hung start from a long load of a snapshot, so read the log first.");
+        }
+        if (mayBeAwaited()) {
+            warnings.add(
+                    "The agent cannot read how many standbys must confirm a commit. Check synchronous_standby_names on the primary first.");
+        }
+        if (LoopbackAddress.isUnchecked(state, target)) {
+            warnings.add(
+                    "Without the member list, the agent cannot check that its peers have a usable address for it.");
         }
         if (leavesUnseenLinksToElect()) {
             warnings.add(state.plan()
@@ -42,9 +56,10 @@ record RestartWarnings(
         return warnings;
     }
 
-    /** For a member that is not running. */
-    List<String> ofStart() {
-        return new StartPause(state, now).before(target.name()).stream().toList();
+    /** The leader's own configuration file can require every standby that it has. */
+    private boolean mayBeAwaited() {
+        ObservedMember leader = state.soleLeader(now);
+        return leader != null && !leader.equals(target) && leader.signals().isTrue(CONFIRMATIONS_UNKNOWN);
     }
 
     /** Where followers connect only to the leader, a link between two of them is first used in the election that this restart causes. */

@@ -344,7 +344,7 @@ public final class ClusterState {
         Serving state = serving(name, now);
         MemberReadiness readiness = readiness(name, now);
         Map<String, Object> json = state.toJson();
-        if (!readiness.forClients().equals(state)) {
+        if (!readiness.forClients().equals(state) || readiness.degraded() != null) {
             json.put(MemberReadiness.FIELD, readiness.toJson());
         }
         return json;

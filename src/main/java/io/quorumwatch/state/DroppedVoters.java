@@ -46,6 +46,11 @@ public final class DroppedVoters {
         return !ofEmptyLeader && dropped.contains(member);
     }
 
+    /** Whether this agent has seen the member in a list, and so would know if it had been dropped. */
+    public boolean wasListed(String member) {
+        return entries.containsKey(member);
+    }
+
     /** Whether the latest list shows that the member is not one of them, whatever an earlier agent has seen. */
     public boolean clears(String member) {
         return ofEmptyLeader || has(list, entries.get(member));

@@ -1,8 +1,10 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.SignalNames;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,32 @@ public record OutdatedNodes(ClusterState cluster, Instant now) {
                 && isAbsent(node)
                 && !hasPrimary()
                 && (mark.missedTimeline() || cluster.members().stream().noneMatch(other -> wouldBeat(other, mark)));
+    }
+
+    /** Whether the node is absent and could be promoted, while positions from before the agent's start would decide if it is outdated. */
+    public boolean cannotCompare(String name) {
+        ObservedMember node = cluster.member(name);
+        if (node == null
+                || cluster.members().size() < 2
+                || !cluster.plan().catalogue().hasSignal(SignalNames.LOCKED)
+                || !isAbsent(node)
+                || hasPrimary()) {
+            return false;
+        }
+        Map<String, Lineage.Mark> marks = lineage().marks();
+        Lineage.Mark mark = marks.get(name);
+        return mark == null
+                || (mark.promotable()
+                        && !mark.lacksWrites()
+                        && lastPrimary() == null
+                        && !absent().allMatch(marks::containsKey));
+    }
+
+    /** Whether several nodes are absent, and the agent knows neither their positions nor which of them led last. */
+    public boolean lacksOrder() {
+        return lastPrimary() == null
+                && cluster.lastLeader() == null
+                && absent().filter(this::cannotCompare).count() > 1;
     }
 
     /** The nodes that {@link #contains} accepts, sorted. */

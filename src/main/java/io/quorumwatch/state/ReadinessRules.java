@@ -39,7 +39,9 @@ final class ReadinessRules {
         if (state.serves()) {
             boolean unproven = ReportedPeers.lacksContact(cluster, member, now)
                     && !cluster.service(now).ready();
-            return new MemberReadiness(unproven ? Serving.UNKNOWN : state, null);
+            return unproven
+                    ? new MemberReadiness(Serving.UNKNOWN, null)
+                    : new MemberReadiness(state, cluster.wal().replay().isStalled(member, now) ? Reason.STALLED : null);
         }
         if (isReplacedPrimary()) {
             return new MemberReadiness(state.fails() ? state : new Serving(Reason.CUT_OFF, state.since()), null);

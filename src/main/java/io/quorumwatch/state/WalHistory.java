@@ -8,9 +8,10 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What the WAL positions have shown, in a system whose leader lock is in an external store. Immutable. */
-record WalHistory(Lineage lineage, StandbyWaits standbys, Forks forks, PositionSamples samples) {
+record WalHistory(Lineage lineage, StandbyWaits standbys, Forks forks, PositionSamples samples, ReplayStalls replay) {
 
-    static final WalHistory NONE = new WalHistory(Lineage.NONE, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE);
+    static final WalHistory NONE =
+            new WalHistory(Lineage.NONE, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE, ReplayStalls.NONE);
 
     /**
      * Records a scrape.
@@ -25,17 +26,22 @@ record WalHistory(Lineage lineage, StandbyWaits standbys, Forks forks, PositionS
                 lineage.with(scraped, members),
                 standbys.with(scraped, primary),
                 forks.with(scraped),
-                samples.with(scraped));
+                samples.with(scraped),
+                replay.with(scraped));
     }
 
     WalHistory retain(Set<String> members) {
         return new WalHistory(
-                lineage.retain(members), standbys.retain(members), forks.retain(members), samples.retain(members));
+                lineage.retain(members),
+                standbys.retain(members),
+                forks.retain(members),
+                samples.retain(members),
+                replay.retain(members));
     }
 
     /** Drops everything that has a timestamp. */
     WalHistory afterClockJump() {
-        return new WalHistory(lineage, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE);
+        return new WalHistory(lineage, StandbyWaits.NONE, Forks.NONE, PositionSamples.NONE, ReplayStalls.NONE);
     }
 
     /** Returns the entries of these members. */

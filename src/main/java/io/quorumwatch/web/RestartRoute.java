@@ -112,8 +112,9 @@ final class RestartRoute {
             boolean blocked = held != null
                     && !held.member().equals(member)
                     && advice.reason() != RestartAdvice.Reason.ALREADY_DOWN;
+            RestartAdvice shown = reservations.lacksMajority() ? advice.withUnknownReservations() : advice;
             Map<String, Object> json =
-                    ClusterJson.advice(cluster, member, held != null && blocked ? advice.refusedBy(held) : advice, now);
+                    ClusterJson.advice(cluster, member, held != null && blocked ? advice.refusedBy(held) : shown, now);
             if (held != null) {
                 json.put("reservation", held.fields());
             }

@@ -13,6 +13,7 @@ import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -54,6 +55,16 @@ class EtcdReadingTest {
         assertThat(signals.get(Signal.IN_GROUP)).isOne();
         assertThat(reading.identity()).matches("[0-9a-f]{15,16}");
         assertThat(reading.links()).hasSize((int) signals.get(Signal.BONDS));
+    }
+
+    @Test
+    void onlyTheFirstReleasesOf35AreUnsafeToKill() {
+        for (String version : List.of("3.4.2", "3.5.0", "3.5.2", "3.5.3", "3.5.21")) {
+            String text = "etcd_server_has_leader 1\netcd_server_version{server_version=\"" + version + "\"} 1\n";
+            MemberReading reading = reader.read(Looks.page(cluster, "m0", 0, Pages.of(text, reader.wantedFamilies())));
+
+            assertThat(reading.signals().isTrue("kill-unsafe")).as(version).isEqualTo(version.matches("3\\.5\\.[02]"));
+        }
     }
 
     @Test

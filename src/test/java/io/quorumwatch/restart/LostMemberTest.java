@@ -84,6 +84,7 @@ class LostMemberTest {
 
         run(10, hung);
         assertThat(advice("server-3").reason()).isEqualTo(Reason.ALREADY_FAILING);
+        assertThat(advice("server-3").message()).contains("cannot tell a hung start from a long load");
         assertThat(advice("server-2").safe()).isFalse();
 
         state = state.with(Reading.of("server-2").at(now.plusMillis(1)).failed(ScrapeFailure.REFUSED));

@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.state.OutdatedNodes;
@@ -14,6 +15,7 @@ public final class StartOrder {
 
     private static final String OUTDATED = "member-stopped.outdated";
     private static final String SUCCEEDED = "member-stopped.succeeded";
+    private static final String UNRANKED = "member-stopped.unranked";
 
     private StartOrder() {}
 
@@ -23,7 +25,14 @@ public final class StartOrder {
         List<String> outdated = nodes.names();
         boolean unseen = nodes.lostUnseenPrimary();
         if (outdated.isEmpty() && !unseen) {
-            return Optional.empty();
+            return step.remedy().equals(Cause.MEMBER_STOPPED) && nodes.lacksOrder()
+                    ? Optional.of(QuorumFacts.needing(
+                            new Step(UNRANKED, step.member(), step.details()),
+                            "current",
+                            nodes.current().size(),
+                            nodes.current(),
+                            file))
+                    : Optional.empty();
         }
 
         Step next = new Step(outdated.isEmpty() ? SUCCEEDED : OUTDATED, step.member(), step.details())

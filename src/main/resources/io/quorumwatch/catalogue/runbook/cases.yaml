@@ -37,6 +37,7 @@
 .unconfirmed: its peers do not confirm the failure
 .undecided: nothing shows which side has the data
 .unknown: no other profile fits
+.unranked: the agent has started since the members stopped
 .unreachable: it does not respond at all
 
 # By the detail in its `if` or `unless`.

@@ -736,6 +736,12 @@ remedies:
       first. If you cannot, start the others together.
     action: {inspect: membership, of: none}
     then: {start: absent}
+  member-stopped.unranked:
+    step: >-
+      The agent cannot tell which of {detail.current} has the latest writes. Find the last {term:leader} in their logs, and start it before the
+      others.
+    action: {inspect: log, of: none}
+    then: {start: needed}
   member-stopped.removed:
     brief: Find out whether {member} was removed on purpose. If so, take it out of the agent's configuration.
     step: >-

@@ -115,6 +115,9 @@ signals:
   # A write check that fails is not among them.
   client-writes:
     - {metrics: [grpc_server_handled_total], how: sum, labels: {grpc_code: OK, grpc_method: [Put, Txn]}}
+  # These releases can store the index of an entry without its data.
+  kill-unsafe:
+    - {metrics: [etcd_server_version], how: sum, labels: {server_version: [3.5.0, 3.5.1, 3.5.2]}, by-one-member: true}
   open-fds:
     - {metrics: [process_open_fds]}
   max-fds:
@@ -197,6 +200,9 @@ restart-advice:
   warn:
     - signal: follower-links-unproven
       message: The links between the followers are not proven. If they are cut, the cluster has no leader until {member} is back.
+    # No refusal, because the upgrade needs this restart.
+    - signal: kill-unsafe
+      message: "{member} runs etcd 3.5.0, 3.5.1 or 3.5.2, whose data can become inconsistent after a kill. Let it stop gracefully, and upgrade it."
   # etcd serves clients only once it has had a leader.
   reads-without-leader:
     signal: leader-changes

@@ -38,7 +38,7 @@ checks:
   connect:
     protocol: postgres
     port: &port [postgres-port, advertised-port]
-    hint: open PostgreSQL's port to the agent, or set the parameter postgres-port
+    hint: open PostgreSQL's port on the REST API's host to the agent, or set the parameter postgres-port
   write:
     protocol: postgres
     port: *port
@@ -86,6 +86,8 @@ signals:
   # Not applied-index: while a transaction is open, the flushed WAL can end inside a record, which no replica can replay yet.
   replayed-position: [*replayed, {request: status, field: /xlog/location}]
   replay-paused: [{request: status, field: /xlog/paused, missing: 0}]
+  # The tag of a replica that is delayed on purpose.
+  replay-may-wait: [{request: status, query: "not_null(tags.nofailover, to_number(tags.failover_priority) <= `0`)", by-one-member: true}]
   max-takeover-lag: [{request: config, field: /maximum_lag_on_failover, missing: 1048576}]
   # A replica reports WAL as received before it is flushed, and replays it only afterwards.
   unstored-entries: [{request: status, query: "xlog.received_location > xlog.replayed_location", by-one-member: true}]
@@ -97,6 +99,13 @@ signals:
   writable: &primary [*presumed-primary, {request: status, field: /xlog/location, above: 0, missing: 0}]
   replica: [{request: status, field: /role, equals: [replica, standby_leader]}]
   streaming: [*streaming, *not-streaming]
+  # A standby cluster without a host only restores from an archive, so its leader never streams.
+  expects-stream:
+    - request: status
+      query: >-
+        !(role == 'standby_leader' && replication_state == 'in archive recovery' &&
+        "$config".standby_cluster.restore_command && !("$config".standby_cluster.host))
+    - {request: status, query: "`1`"}
   holds-lock: [{request: lock, equals: 200}]
   primary: *primary
   # A node publishes its timeline up to loop_wait after its promotion.
@@ -132,6 +141,22 @@ signals:
         `[1, 2, 3, 4, 5]`[?starts_with("$config".postgresql.parameters.synchronous_standby_names || '', join(' ', ['ANY', to_string(@)])) ||
         starts_with("$config".postgresql.parameters.synchronous_standby_names || '', join(' ', ['any', to_string(@)]))] | [0]
     - {request: status, query: "`1`"}
+  # Without synchronous_mode, Patroni leaves synchronous_standby_names as it is after a failover.
+  own-standby-names:
+    - request: status
+      query: >-
+        !contains(['true', 'True', 'TRUE', 'on', 'On', 'ON', 'yes', 'Yes', 'YES', '1', 'quorum', 'Quorum', 'QUORUM'],
+        to_string("$config".synchronous_mode || 'off')) && !!(replication[?sync_state == 'sync' || sync_state == 'quorum'])
+      only-when-leading: true
+      by-one-member: true
+  # ANY n in the primary's own file.
+  confirmations-unknown:
+    - request: status
+      query: >-
+        !contains(['true', 'True', 'TRUE', 'on', 'On', 'ON', 'yes', 'Yes', 'YES', '1', 'quorum', 'Quorum', 'QUORUM'],
+        to_string("$config".synchronous_mode || 'off')) && !("$config".postgresql.parameters.synchronous_standby_names) &&
+        !!(replication[?sync_state == 'quorum'])
+      by-one-member: true
   commits-locally:
     - request: config
       query: >-
@@ -168,6 +193,8 @@ signals:
       query: >-
         state && length((pending_restart_reason || `{}`).[max_connections, max_prepared_transactions, max_locks_per_transaction,
         max_wal_senders, max_worker_processes] | [?to_number(new_value) > to_number(old_value)]) > `0`
+  pending-unexplained:
+    - {request: status, query: "!!pending_restart && !pending_restart_reason", only-when-leading: true, by-one-member: true}
   # A primary in strict mode without a synchronous standby.
   unready:
     - request: status
@@ -226,6 +253,12 @@ restart-advice:
     - {signal: failsafe, of: any, message: "Failsafe mode is active on {member}, so the primary demotes itself if any node stops. Restore the DCS first."}
   warn:
     - {signal: leads, message: "Run `patronictl switchover` first, and check the result with `patronictl list`: it can exit with 0 after a failure."}
+    - signal: own-standby-names
+      message: >-
+        The agent cannot tell whether a successor would have the standbys that your synchronous_standby_names requires. If not, commits wait
+        until {member} is back.
+    - signal: pending-unexplained
+      message: The agent cannot tell which settings this restart applies. If you raised max_connections or a similar limit, restart the replicas first.
     - {signal: synchronous, message: "{member} is a synchronous standby, so commits may wait until Patroni has chosen another."}
 
 conditions:
@@ -348,7 +381,7 @@ rules:
     concern: raft
     value: streaming
     below: 1
-    when: [replica, in-group, locked, {value: *dcs-silence, below: 15s}]
+    when: [replica, in-group, locked, expects-stream, {value: *dcs-silence, below: 15s}]
     # Longer than a failover.
     for: 45s
     summary: "{member} is not streaming from its primary"

@@ -196,6 +196,94 @@ class PatroniSettingsTest {
         assertThat(advice("a").safe()).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            off | b, c         | sync   | potential | true  | false
+            off | ANY 1 (b, c) | quorum | quorum    | true  | false
+            off | ''           | quorum | quorum    | true  | true
+            off | ''           | async  | async     | false | false
+            on  | ''           | sync   | async     | false | false
+            """)
+    void anOwnListOfStandbysIsNamedAsUnchecked(
+            String mode, String names, String ofB, String ofC, boolean ofPrimary, boolean ofReplica) {
+        replication = "[" + standby("b", ofB) + ", " + standby("c", ofC) + "]";
+        run(
+                "'synchronous_mode': '%s', 'postgresql': {'parameters': {'synchronous_standby_names': '%s'}}"
+                        .formatted(mode, names),
+                "",
+                STREAMING + ", 'sync_standby': " + mode.equals("on"));
+
+        assertThat(advice("a").safe()).isTrue();
+        assertThat(advice("a").message().contains("whether a successor would have the standbys"))
+                .isEqualTo(ofPrimary);
+        assertThat(advice("b").message().contains("cannot read how many standbys"))
+                .isEqualTo(ofReplica);
+    }
+
+    @Test
+    void aPendingRestartWithoutAReasonMayRaiseALimit() {
+        run("'ttl': 30", ", 'pending_restart': true", STREAMING + ", 'pending_restart': true");
+        assertThat(advice("a").message()).contains("cannot tell which settings");
+        assertThat(advice("b").message()).doesNotContain("cannot tell which settings");
+
+        run("'ttl': 30", ", 'pending_restart': true, 'pending_restart_reason': {'shared_buffers': {}}", STREAMING);
+        assertThat(advice("a").message()).doesNotContain("cannot tell which settings");
+    }
+
+    /** Each second, so much WAL is received and replayed. */
+    @ParameterizedTest
+    @CsvSource({
+        "10, 0, false, 45, true",
+        "10, 0, false, 35, false",
+        "10, 1, false, 45, false",
+        "0, 0, false, 45, false",
+        "10, 0, true, 45, false"
+    })
+    void aReplicaThatDoesNotReplayIsDegraded(
+            int received, int replayed, boolean nofailover, int seconds, boolean degraded) {
+        for (int second = 0; second < seconds; second++) {
+            receive(20 + second * received, 9 + second * replayed, nofailover);
+        }
+        assertThat(watch.clusterState().readiness("b", now).ready()).isTrue();
+        assertThat(watch.clusterState().servingJson("b", now).toString().contains("degraded=stalled"))
+                .isEqualTo(degraded);
+
+        receive(1000, 1000, nofailover);
+        assertThat(watch.clusterState().readiness("b", now).degraded()).isNull();
+    }
+
+    private void receive(int received, int replayed, boolean nofailover) {
+        now = now.plusSeconds(1);
+        scrape("a", "", "'role': 'primary', 'xlog': {'location': %d}, 'patroni': {'name': 'a'}".formatted(received));
+        scrape(
+                "b",
+                "",
+                "'role': 'replica', 'xlog': {'received_location': %d, 'replayed_location': %d}, 'tags': {'nofailover': %s}, %s"
+                        .formatted(received, replayed, nofailover, STREAMING));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', false", "source, true"})
+    void aStandbyLeaderMustStreamOnlyIfItHasASource(String host, boolean warns) {
+        String config = "'standby_cluster': {'restore_command': 'cp', 'host': '%s'}".formatted(host);
+        String xlog = "'xlog': {'received_location': 9, 'replayed_location': 9}, ";
+        for (int second = 0; second < 5; second++) {
+            now = now.plusSeconds(1);
+            scrape(
+                    "a",
+                    config,
+                    xlog
+                            + "'role': 'standby_leader', 'replication_state': 'in archive recovery', 'patroni': {'name': 'a'}");
+            scrape("b", config, xlog + "'role': 'replica', " + STREAMING);
+        }
+
+        assertThat(watch.snapshot().verdicts().stream()
+                        .anyMatch(verdict -> verdict.condition().equals("replica-not-streaming")
+                                && verdict.state() == VerdictState.PENDING))
+                .isEqualTo(warns);
+        assertThat(advice("b").safe() || warns).isTrue();
+    }
+
     private RestartAdvice advice(String node) {
         return RestartAdvice.of(watch.snapshot(), node, now);
     }
