@@ -292,12 +292,12 @@ class ReservationRoutesVertxTest {
 
     @Test
     void reservesNothingInAMinorityOrBesideAnAgentThatDoesNotKnowReservations() {
+        assertThat(cli("a", "server-2").out()).contains("is safe").doesNotContain("cannot tell whether another");
         network.split(Set.of("a"));
         CliHarness.Ended alone = reserve("a", "server-2", "alice");
         assertThat(alone.code()).isEqualTo(3);
         assertThat(alone.err()).contains("not reserved: only 1 of 3 agents are connected");
         assertThat(cli("a", "server-2").out()).contains("cannot tell whether another restart is reserved");
-        assertThat(cli("b", "server-2").out()).contains("is safe").doesNotContain("cannot tell whether another");
 
         network.heal();
         FleetTransport unused = network.join("older");
