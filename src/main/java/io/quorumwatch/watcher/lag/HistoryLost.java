@@ -51,7 +51,7 @@ final class HistoryLost implements Rule {
     /** How often each restarted member has advanced as the leader. */
     private final Map<String, Integer> advances = new HashMap<>();
 
-    /** The latest index of any leader. A member that was stopped or behind has lost that much if it comes to lead with less. */
+    /** The latest index of any leader, or what it still lacks. A member that was stopped or behind has lost that much if it comes to lead with less. */
     private double leaderIndex;
 
     @Override
@@ -122,19 +122,22 @@ final class HistoryLost implements Rule {
         }
     }
 
-    /** Without a start time, a lower index after a gap shows the restart. Without a gap, it is {@link HistoryRewritten}. */
+    /** Without a start time, any gap can hide a restart. An index that falls without a gap is {@link HistoryRewritten}. */
     private void trackRestart(ClusterView view, MemberView member, MemberReading reading) {
         LastIndex before = last.get(member.name());
         double index = reading.seen() ? committed(member, view) : Double.NaN;
-        if (before != null && (reading.restarted() || (before.interrupted() && index < before.index()))) {
+        double required = before == null ? leaderIndex : Math.max(before.index(), leaderIndex);
+        if (before != null && (reading.restarted() || (before.interrupted() && index < required))) {
             Instant until = reading.answeredAt().plus(REPORTED_FOR);
             boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
-            former.putIfAbsent(
-                    member.name(), new FormerIndex(Math.max(before.index(), leaderIndex), until, identityChanged));
+            former.putIfAbsent(member.name(), new FormerIndex(required, until, identityChanged));
         }
         if (!Double.isNaN(index)) {
             last.put(member.name(), new LastIndex(index, reading.identity(), false));
-            leaderIndex = member.equals(view.singleLeader(reading.answeredAt())) ? index : leaderIndex;
+            if (member.equals(view.singleLeader(reading.answeredAt()))) {
+                FormerIndex had = former.get(member.name());
+                leaderIndex = had == null ? index : Math.max(index, had.index());
+            }
         } else if (before != null) {
             last.put(member.name(), new LastIndex(before.index(), before.identity(), true));
         }

@@ -3,6 +3,7 @@ package io.quorumwatch.watcher.lag;
 import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -43,6 +44,44 @@ class HistoryLostTest {
         comeBackWith(55_000, 1, 2, 3);
 
         scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @Test
+    void aStaleFollowerThatLeadsAfterAGapPagesWithoutAStartTime() {
+        scene.actor(1).follows();
+        scene.actor(2).leads();
+        scene.run(3);
+        scene.actor(1).fails(ScrapeFailure.REFUSED);
+        scene.actor(3).fails(ScrapeFailure.REFUSED);
+        scene.actor(2).commitIndex(60_000);
+        scene.run(10);
+        scene.actor(2).fails(ScrapeFailure.REFUSED);
+        scene.run(10);
+
+        scene.actor(1).answers();
+        scene.actor(3).answers();
+        scene.actor(1).leads();
+        scene.run(15);
+
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @Test
+    void followersThatReturnBehindTheLeaderHaveLostNothing() {
+        scene.actor(2).fails(ScrapeFailure.TIMEOUT);
+        scene.actor(3).fails(ScrapeFailure.TIMEOUT);
+        scene.actor(1).commitIndex(60_000);
+        scene.run(10);
+
+        scene.actor(2).answers();
+        scene.actor(3).answers();
+        scene.run(30);
+        scene.actor(1).follows();
+        scene.actor(2).commitIndex(60_100);
+        scene.actor(2).leads();
+        scene.run(30);
+
+        staysQuiet();
     }
 
     @Test
