@@ -32,6 +32,9 @@ final class ModelLink {
 
     Supplier<Latency> latency = () -> new Latency(0, USUAL_MILLIS);
 
+    /** Whether the agent is one of several that do not know of each other. */
+    boolean independent;
+
     /** Whether all packets are dropped. */
     boolean cut;
 
@@ -73,9 +76,10 @@ final class ModelLink {
         Instant sentAt = world.time.wall();
         String reset = resetsKeys && receiver.kind == Kind.PAGERDUTY ? resetBefore(destination, json) : null;
         if (reset == null) {
-            return exchange(
-                    receiver,
-                    () -> receiver.post(destination, json, sentAt, repeat).map(receiver.response()));
+            return exchange(receiver, () -> {
+                receiver.sender = independent ? agent.name : "";
+                return receiver.post(destination, json, sentAt, repeat).map(receiver.response());
+            });
         }
         // After the reset, 0.8.0 decides again whether to send the trigger. A failure makes this agent do the same.
         return exchange(receiver, () -> receiver.post(destination, reset, sentAt, false))

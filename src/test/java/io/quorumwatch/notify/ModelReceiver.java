@@ -93,6 +93,9 @@ final class ModelReceiver {
     /** When the request left that is being observed. */
     Instant sentAt;
 
+    /** Who sent that request, if the agents are independent. Each of them has its own incidents, and resolves only those in chat or mail. */
+    String sender = "";
+
     Consumer<Message> observer = message -> {};
     int requests;
 
@@ -198,7 +201,7 @@ final class ModelReceiver {
             if ((mode == Mode.DROPS_TRIGGERS && each.severity() != null) || isEndInTheFuture(each)) {
                 continue;
             }
-            Message before = latest.put(each.key(), each);
+            Message before = latest.put(isPager() ? each.key() : sender + each.key(), each);
             if (repeat && before != null && before.severity() != null) {
                 repeats.add(each);
                 continue;

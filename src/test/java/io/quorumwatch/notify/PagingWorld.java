@@ -126,6 +126,7 @@ final class PagingWorld {
         Duration offset = layout.independent() && random.nextBoolean() ? Duration.ZERO : layout.clockOffset();
         notifier.clockOffset = offset.plusMillis(random.nextInt(2000) - 1000L);
         notifier.link.latency = this::drawLatency;
+        notifier.link.independent = layout.independent();
         return new ModelAgent(this, notifier, version);
     }
 
