@@ -114,6 +114,10 @@ final class RotatedFiles {
                 .orElse(last.modified());
         Deque<OpenLog> later = new ArrayDeque<>();
         for (Rotated rotated : all) {
+            if (rotated.key().equals(present.key())) {
+                // It was rotated after it was opened, so the remaining files follow it.
+                break;
+            }
             OpenLog file = rotated.modified().compareTo(modified) > 0 ? openIfThere(rotated.path()) : null;
             if (file != null) {
                 if (file.key().equals(last.key()) || file.key().equals(present.key())) {

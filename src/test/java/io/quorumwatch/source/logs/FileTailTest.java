@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import org.junit.jupiter.api.Test;
 
@@ -60,6 +62,30 @@ class FileTailTest extends TailedLog {
         assertThat(read()).containsExactly("and here");
         write("moved\n");
         assertThat(read()).containsExactly("moved");
+    }
+
+    @Test
+    void keepsTheOrderWhenRotatedTwiceWhileItMovesToTheNewFile() throws IOException {
+        tail = new FileTail(
+                new LogDisk() {
+                    @Override
+                    DirectoryStream<Path> list(Path parent, DirectoryStream.Filter<Path> wanted) throws IOException {
+                        if (Files.exists(rotated(3)) && Files.notExists(rotated(2))) {
+                            rename(0, 2);
+                            write("two\n");
+                            rename(0, 1);
+                            write("three\n");
+                        }
+                        return super.list(parent, wanted);
+                    }
+                },
+                log,
+                null);
+        write("old\n");
+        assertThat(read()).isEmpty();
+        rename(0, 3);
+        write("one\n");
+        assertThat(read()).containsExactly("one", "two", "three");
     }
 
     @Test

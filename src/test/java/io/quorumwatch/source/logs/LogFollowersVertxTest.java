@@ -10,6 +10,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -144,6 +146,8 @@ class LogFollowersVertxTest {
             assertThat(following.next(1)).containsExactly("s1 log-followed");
             for (int i = 0; i < lines; i++) {
                 if (i % 500 == 250) {
+                    // Real rotations are further apart than the resolution of the file system's clock.
+                    Files.setLastModifiedTime(log, FileTime.from(Instant.now().plusSeconds(i)));
                     Files.move(log, directory.resolve("s1.log." + (9000 - i)));
                 }
                 write(log, "line " + i + "\n");
