@@ -103,6 +103,9 @@ class FirstAlertIT {
                     Waiting.LIMIT,
                     () -> assertThat(tutorial.run("/health/kv?pretty", 0)).contains("503 Service", "no-leader"));
 
+            tutorial.run("start_member", 0);
+            awaitOk(agent, "/health/kv");
+
             tutorial.run("kill $(cat", 0);
             assertThat(tutorial.blocksNotRun()).isEmpty();
             Eventually.passes(

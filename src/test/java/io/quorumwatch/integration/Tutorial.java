@@ -14,6 +14,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -27,6 +28,7 @@ import java.util.stream.Collectors;
 final class Tutorial implements AutoCloseable {
 
     private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
+    private static final Pattern DEFINITION = Pattern.compile("(?m)^(export .*\n|\\w+\\(\\) \\{\n(?: .*\n)*}\n)");
 
     private final String page = Files.readString(Path.of("src/docs/guide/tutorial.md"));
     private final Path directory;
@@ -62,26 +64,23 @@ final class Tutorial implements AutoCloseable {
         return blocks("sh").stream().filter(block -> !done.contains(block)).toList();
     }
 
-    /** Runs the block that contains the text, checks its exit code and returns its output. */
+    /** Runs the first remaining block that contains the text, or repeats an earlier one. Checks its exit code and returns its output. */
     @CanIgnoreReturnValue
     String run(String text, int exitCode) throws IOException {
         String block = blocks("sh").stream()
                 .filter(each -> each.contains(text))
-                .findFirst()
+                .min(Comparator.comparing(done::contains))
                 .orElseThrow();
         String output = shell(block, exitCode);
         done.add(block);
         return output;
     }
 
-    /** Runs commands with the variables that earlier blocks have exported. */
+    /** Runs commands with the variables and functions that earlier blocks have defined. */
     String shell(String commands, int exitCode) throws IOException {
-        String exports = done.stream()
-                .flatMap(String::lines)
-                .filter(line -> line.startsWith("export "))
-                .map(line -> line + "\n")
-                .collect(Collectors.joining());
-        String script = ADDRESS.matcher(exports + commands)
+        String definitions =
+                done.stream().flatMap(block -> find(DEFINITION, block).stream()).collect(Collectors.joining());
+        String script = ADDRESS.matcher(definitions + commands)
                 .replaceAll(address -> "127.0.0.1:" + ports.get(address.group(1)))
                 .replace(
                         "quorumwatch run",
