@@ -65,13 +65,14 @@ final class RevisionScenarios {
     /** The upgrade of a single agent releases the rollout, as the chart warns. */
     private static String rollbackAfterOutage(Site site) {
         Members good = site.etcd().alwaysReady();
-        site.begin(good, "");
+        String releasing = "--set guard.failurePolicy=Ignore";
+        site.begin(good, releasing);
         Map<String, String> before = site.startBadRollout();
         run("kubectl scale -n %s statefulset/quorumwatch --replicas 0", site.agents);
         site.awaitRollout();
         require(site.kept(before) == 0, "the rollout was not released");
         run("kubectl scale -n %s statefulset/quorumwatch --replicas 1", site.agents);
-        site.install("");
+        site.install(releasing);
         site.apply(good);
         return corrected(site, "the rollback");
     }
