@@ -98,9 +98,11 @@ record Forks(Map<String, Tip> tips, Map<String, DiscardedWal> discarded) {
             others.remove(member.name());
             return new Forks(tips, others);
         }
+        // Before Patroni 3.0.4, only its timeline shows that a replica follows.
         if (known == null
                 || known.rejoined()
-                || !member.signals().isTrue(SignalNames.STREAMING)
+                || member.signals().get(SignalNames.STREAMING) == 0
+                || member.signals().isTrue("writable")
                 || member.signals().get(Signal.TERM) == known.timeline()) {
             return this;
         }

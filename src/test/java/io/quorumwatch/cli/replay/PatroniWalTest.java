@@ -1,5 +1,6 @@
 package io.quorumwatch.cli.replay;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +33,7 @@ class PatroniWalTest {
         boolean lock;
         boolean runs = true;
         boolean advances = true;
+        boolean reportsStreaming = true;
         String identifier = "1";
         String tags = "";
     }
@@ -117,6 +119,29 @@ class PatroniWalTest {
         DiscardedWal wal = DiscardedWal.of(watch.clusterState(), "a");
         assertThat(wal == null ? 0 : wal.bytes()).isEqualTo(lost);
         assertThat(watch.firing().toString().contains("wal-left-behind")).isEqualTo(lost > 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theWarningEndsOnceTheFormerPrimaryHasRejoined(boolean reportsStreaming) {
+        run(10);
+        a.runs = false;
+        b.primary = true;
+        b.lock = true;
+        b.timeline = 2;
+        c.timeline = 2;
+        shared.put("history", json(200, "[[1, %d, 'none']]".formatted(a.position - 300)));
+        run(10);
+        assertThat(watch.firing().toString()).contains("wal-left-behind");
+
+        a.runs = true;
+        a.primary = false;
+        a.lock = false;
+        a.timeline = 2;
+        a.reportsStreaming = reportsStreaming;
+        run(180);
+
+        assertThat(watch.firing().toString()).doesNotContain("wal-left-behind");
     }
 
     @Test
@@ -239,7 +264,10 @@ class PatroniWalTest {
         }
         node.position += node.advances ? 100 : 0;
         Map<String, JsonResponse> responses = new HashMap<>(shared);
-        responses.put("status", json(200, status(name, node)));
+        String status = status(name, node);
+        responses.put(
+                "status",
+                json(200, node.reportsStreaming ? status : status.replaceAll("'(replication_state|patroni)':[^,]*,", "")));
         responses.put("lock", json(node.lock ? 200 : 503, "{}"));
         responses.put("liveness", json(200, "{}"));
         watch.look(RecordedLooks.of(1, now, now, name, null, 200, "", false, null, responses));
