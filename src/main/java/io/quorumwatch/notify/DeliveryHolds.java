@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>It is late, and its conditions are recovering: their recovery period. If one becomes true again, it leaves at once.
  *   <li>It comes from stored state, and has no record of a delivery, or one that is incomplete or over four minutes old: 45 s.
  *   <li>Alertmanager accepted it before a restart, or a pause of 15 s or more: until a scrape confirms the fault, at most 45 s. If it still
- *       fires there, it leaves 13 s before it would expire.
+ *       fires there, it leaves 13 s before it would expire. An outage alert waits on while the cluster serves and nothing else pages.
  *   <li>It says "is down", but is not a page yet: 15 s.
  *   <li>It is left to another agent of the fleet: 10 s for each agent that ranks higher, up to 30 s. A change of rank adds up to 20 s.
  * </ul>

@@ -52,6 +52,29 @@ class DisagreeingAgentsTest {
         assertThat(world.alertmanager.open()).isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anAgentThatReturnsAfterARelapsePagesOnlyForAnotherOne(boolean relapsesAgain) {
+        views.forEach(EtcdModel::repair);
+        run(45);
+        views.forEach(view -> List.of(1, 2).forEach(view::stop));
+        run(90);
+        second.kill();
+        views.forEach(EtcdModel::repair);
+        run(600);
+        int wakeUps = person.byAlertmanager.size();
+
+        first.kill();
+        second.start();
+        run(70);
+        if (relapsesAgain) {
+            views.forEach(view -> List.of(1, 2).forEach(view::stop));
+        }
+        run(60);
+
+        assertThat(person.byAlertmanager).hasSize(wakeUps + (relapsesAgain ? 1 : 0));
+    }
+
     @Test
     void anAgentThatReturnsInTheOutageResendsItsAlertAfterTheFirstScrapes() {
         first.kill();

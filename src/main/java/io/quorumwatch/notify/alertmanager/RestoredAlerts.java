@@ -110,6 +110,20 @@ final class RestoredAlerts {
             }
             return !table.contains(delivery);
         });
+        Map.copyOf(holds).forEach((delivery, hold) -> {
+            if (shared.nanos() >= hold.limitNanos() && onlyAwaitsItsEnd(delivery.alert())) {
+                hold(delivery, shared.nanos() + Delivery.REEVALUATION.toNanos(), hold.scrapedAfter());
+            }
+        });
+    }
+
+    /** After a relapse, an outage alert stays open for longer than one hold, although the cluster serves and nothing else pages. */
+    private boolean onlyAwaitsItsEnd(Alert alert) {
+        return alert.outage()
+                && shared.health().serves(alert.cluster())
+                && alert.content().conditions().stream()
+                        .filter(each -> each.firing() && each.severity().pages())
+                        .allMatch(each -> each.recovering() || Outages.isOutage(each));
     }
 
     private boolean isConfirmed(Alert alert, @Nullable Instant scrapedAfter) {
