@@ -127,6 +127,9 @@ remedies:
       brief: Start {detail.needed_with_hosts}.
       step: Start {detail.needed} to restore quorum. {start}.
       action: {start: needed}
+    - if: [zxid-regressed]
+      step: Copy the data of {member}, and leave it stopped while `quorumwatch safe-to-restart {cluster} {member}` refuses it.
+      action: {run: backup}
     - if: [detail.voter=false]
       brief: Start {member} on {host}, unless `zkCli.sh config` no longer lists it.
       step: >-

@@ -43,6 +43,18 @@ class ObservedEvidenceTest {
     }
 
     @Test
+    void noStepStartsTheLastCopyUnderAnEmptyLeader() {
+        Incident incident = Replayed.of("recordings/zookeeper/empty-quorum-last-copy-stopped")
+                .incidentAt(50);
+
+        assertThat(Situation.of(incident))
+                .extracting(Situation::next)
+                .anyMatch(step -> step.contains("Start none"))
+                .anyMatch(step -> step.contains("Copy the data of m3, and leave it stopped"))
+                .noneMatch(step -> step.contains("then start it"));
+    }
+
+    @Test
     void aCertificateFromBeforeARestartRaisesNoPage() {
         Replayed replayed = Replayed.of("recordings/etcd/certificate-replaced");
 
