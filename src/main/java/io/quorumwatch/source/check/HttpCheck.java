@@ -16,6 +16,9 @@ final class HttpCheck implements Check {
     private static final int SERVER_ERROR = 500;
     private static final List<String> NO_SPACE = List.of("database space exceeded", "no space left on device");
 
+    /** Consul's limit for writes responds with a plain 503, as a proxy would. */
+    private static final List<String> RATE_LIMITED = List.of("rate limit exceeded");
+
     private final CheckSpec.Http http;
     private final HttpSession session;
 
@@ -90,6 +93,9 @@ final class HttpCheck implements Check {
         }
         if (failed) {
             return CheckResult.of(Fault.UNAVAILABLE, text);
+        }
+        if (matches(response, RATE_LIMITED)) {
+            return CheckResult.of(Fault.RATE_LIMIT, text);
         }
         if (isFromGateway(response)) {
             return CheckResult.ofGateway(response.status(), text);

@@ -128,6 +128,7 @@ class ClientChecksVertxTest {
             method: GET          | 404 | no route                | DENIED | SETTINGS    | status 404: no route
             failed: [full]       | 429 | disk full               | FAILED | UNAVAILABLE | status 429: disk full
             failed: [no leader]  | 503 | no healthy upstream     | DENIED | UNREACHABLE | status 503: no healthy upstream
+            failed: [no leader]  | 503 | rate limit exceeded     | DENIED | RATE_LIMIT  | status 503: rate limit exceeded
             method: GET          | 502 | <html>Bad Gateway       | DENIED | UNREACHABLE | status 502
             failed: [no leader]  | 503 | {"error": "stopping"}   | FAILED | UNAVAILABLE | status 503: stopping
             denied: [500]        | 500 | no ACL                  | DENIED | ACCESS      | status 500: no ACL
