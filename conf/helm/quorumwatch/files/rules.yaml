@@ -669,7 +669,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the server sees leaders elected that commit nothing{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: Each new leader steps down at once, as it does when it cannot write its log. This text quotes default thresholds; the cluster's may differ. Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: Each new leader steps down at once, as it does when it cannot write its log. This text quotes default thresholds; the cluster's may differ. Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room. If the disks are fine, look for flapping links between the servers. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchLicenseExpiring
         expr: quorumwatch:condition_firing:alerting{condition="license-expiring"}
         labels:

@@ -191,8 +191,11 @@ rules:
     for: {warning: 3s, clear-after: 10s}
     summary: "{member} sees leaders elected that commit nothing"
     description: Each new leader steps down at once, as it does when it cannot write its log.
-    remedy: Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room.
+    remedy: >-
+      Check the free space and health of every server's data disk (`df`, `dmesg | tail`). Do not delete Raft files to make room. If the disks
+      are fine, look for flapping links between the servers.
     action: {inspect: disk, of: voters}
+    then: {inspect: network, of: voters}
     explains: [leader-absent, leader-churn, no-serving-member, member-not-serving, partition, bond-missing, bond-flapping, quorum-lost, quorum-margin]
   apply-backlog:
     concern: raft
