@@ -20,7 +20,12 @@ final class ChainFollower {
     private static final int MAX_JUMP = 100;
     private static final long STARTED = -1;
 
-    /** The stored form; see the fields of the same names. */
+    /**
+     * The stored form; see the fields of the same names.
+     *
+     * @param replacedFinalized below -1, it holds the height of a {@link FinalityDispute}. Version 1 has no field for that, and its older
+     *     readers reject an unknown field, but ignore a negative number
+     */
     record State(
             String member,
             @Nullable String chainId,
@@ -84,7 +89,7 @@ final class ChainFollower {
                 coverage.state(),
                 messages.openStates(),
                 messages.closedFailures(),
-                replacedFinalized);
+                replacedFinalized >= 0 ? replacedFinalized : -2 - dispute.height());
     }
 
     void restore(State state, long time) {
@@ -95,6 +100,8 @@ final class ChainFollower {
         messages.restore(state.open(), state.closed(), time);
         if (state.replacedFinalized() >= 0) {
             restoreViolation(state.replacedFinalized(), time);
+        } else {
+            dispute.restore(-2 - state.replacedFinalized());
         }
     }
 

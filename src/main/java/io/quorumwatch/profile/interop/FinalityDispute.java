@@ -17,6 +17,15 @@ final class FinalityDispute {
         }
     }
 
+    /** The highest disputed block, or -1. */
+    long height() {
+        return height;
+    }
+
+    void restore(long disputedHeight) {
+        height = disputedHeight;
+    }
+
     boolean covers(long finalizedBlock) {
         return finalizedBlock <= height;
     }

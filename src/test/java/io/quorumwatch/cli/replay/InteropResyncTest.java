@@ -48,6 +48,26 @@ class InteropResyncTest {
         assertThat(watch.judge.firedAbout(VIOLATED)).containsExactlyInAnyOrder("a", "spare");
     }
 
+    @Test
+    void aRestartOfTheAgentDuringAResyncRaisesNoViolationAndHidesNoLaterOne() {
+        fork.reorganise(2);
+        watchFor(240);
+        watch.nodeA.down = true;
+        watchFor(60);
+        watch.agentRestarts();
+        watchFor(60);
+        watch.nodeA.chain = watch.a;
+        watch.nodeA.down = false;
+        watchFor(120);
+        assertThat(watch.judge.fired()).doesNotContain(VIOLATED);
+
+        watch.agentRestarts();
+        watchFor(10);
+        watch.a.reorganise(2L * FINALIZED_DEPTH);
+        watchFor(30);
+        assertThat(watch.judge.firedAbout(VIOLATED)).containsExactlyInAnyOrder("a", "spare");
+    }
+
     @RepeatedTest(20)
     void aViolationPagesHoweverLateTheOtherNodeFollows(RepetitionInfo seed) {
         SplittableRandom random = new SplittableRandom(seed.getCurrentRepetition());
