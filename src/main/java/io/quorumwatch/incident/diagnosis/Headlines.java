@@ -94,6 +94,11 @@ public final class Headlines {
         return withSignals(file, templates.getOrDefault(cause + ".ended", ""), subjects);
     }
 
+    /** The title of a resolution, from the template {@code CONDITION.resolved} of a condition whose end proves no recovery; else null. */
+    public @Nullable String resolution(String condition) {
+        return templates.get(condition + ".resolved");
+    }
+
     /** The template with each subject's signals, every result once; empty if a subject lacks one of them. */
     private static String withSignals(CaseFile file, String template, List<String> subjects) {
         Set<String> clauses = new LinkedHashSet<>();

@@ -13,6 +13,7 @@ import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.incident.diagnosis.Headlines;
 import io.quorumwatch.incident.situation.SituationTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -370,14 +371,24 @@ public final class MessageComposer {
             return new Message(cluster + ": this alert has ended", List.of(note, pastFaults(lastFault)), "", "");
         }
         return new Message(
-                // New writes end such an alert too, and bring nothing back.
-                cluster
-                        + (summary.lostData()
-                                ? ": this alert has ended, which does not mean that the data is back"
-                                : " has recovered"),
+                cluster + ending(),
                 List.of(summary.durations().describeOutages("It", foundDown()), pastFaults(lastFault), note),
                 "",
                 "");
+    }
+
+    private String ending() {
+        if (summary.lostData()) {
+            // New writes end such an alert too, and bring nothing back.
+            return ": this alert has ended, which does not mean that the data is back";
+        }
+        return Stream.ofNullable(summary.plan())
+                .map(plan -> Headlines.of(plan.catalogue()))
+                .flatMap(headlines -> incident.conditions().stream()
+                        .flatMap(each -> Stream.ofNullable(headlines.resolution(each.condition()))))
+                .findFirst()
+                .map(title -> ": " + title)
+                .orElse(" has recovered");
     }
 
     /**

@@ -199,6 +199,8 @@ measurements:
   finalized-head-stale: *head-age
 
 headlines:
+  finality-violated.resolved: this alert has ended, which does not undo the replacement of a finalized block
+  cross-safety-violated.resolved: this alert has ended, but an invalid message stays if its block was finalized
   cross-safety-violated: the chain of {subjects} {has} marked a block with an invalid message as safe
   message-invalid: a chain {has} executed an invalid cross-chain message
   cross-safety-violated.absent-chain: a safe block of chain {chain-id} has a message from chain {absent-chain}, which parameters.chains lacks

@@ -39,7 +39,7 @@ questions:
     conditions: [messages-unread, blocks-unchecked]
     figures: ["at most {seconds:messages-unread} behind"]
   messages:
-    ask: Are all cross-chain messages valid?
+    ask: Does every cross-chain message have a valid source?
     conditions: [message-invalid, cross-safety-violated]
     given: scan
     also: [message-undeclared, transactions-missing, message-unverified, safe-message-unverified, nodes-disagree]

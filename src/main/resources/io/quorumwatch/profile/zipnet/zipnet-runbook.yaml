@@ -344,6 +344,7 @@ measurements:
   traffic-outside-baseline: "In each round, {member} receives {bytes:bytes_in_per_round} and sends {bytes:bytes_out_per_round}."
 
 headlines:
+  participants-low.resolved: this alert has ended, but a lower number of participants may have become the baseline
   wrong-universe: "{subjects} {is} set up for another network (WrongUniverse)"
   unexpected-commit: "{subjects} logged a commit or revert that Raft should never make"
   server-bundle-missing: one server's registration (its bundle) {is} missing

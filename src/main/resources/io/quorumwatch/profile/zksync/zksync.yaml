@@ -24,7 +24,7 @@ questions:
     also: [blocks-stopped, component-stalled, node-rolled-back, recovery-stalled, block-too-old]
     figures: ["block {commit-index}", "at most {sync-behind} behind"]
   settlement:
-    ask: Do batches settle on L1 in time?
+    ask: Do batches keep settling on L1?
     given: service
     conditions: [settlement-stopped, batches-uncommitted, batches-unproven, batches-unexecuted]
     figures: ["batch {open-batch} open", "{committed-batch} committed", "{proven-batch} proven", "{executed-batch} executed"]

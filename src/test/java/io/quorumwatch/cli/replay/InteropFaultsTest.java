@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MessageStatus;
+import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
 import io.quorumwatch.testing.CrossChainMessage;
 import java.time.Duration;
 import java.util.List;
@@ -225,6 +228,21 @@ class InteropFaultsTest {
 
         assertThat(watch.judge.firing()).containsExactly("finality-violated");
         assertThat(incident().severity()).isEqualTo(Severity.CRITICAL);
+    }
+
+    @Test
+    void theEndOfAFinalityViolationIsNotCalledARecovery() {
+        watch.watchFor(Duration.ofSeconds(10));
+        watch.a.reorganise(905);
+        watch.watchFor(Duration.ofSeconds(10));
+
+        Incident ended = incident().resolvedAs(Resolution.RECOVERED, watch.wall());
+
+        assertThat(new MessageComposer(new IncidentSummary(
+                                ended, watch.judge.clusterState().plan()))
+                        .compose("")
+                        .title())
+                .endsWith("does not undo the replacement of a finalized block");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.incident.summary.IncidentSummary;
+import io.quorumwatch.incident.summary.MessageComposer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +43,11 @@ class ParticipationTest {
 
         rounds(1, 8);
         assertThat(incident().resolved()).isTrue();
+        assertThat(new MessageComposer(new IncidentSummary(
+                                incident(), instance.clusterState().plan()))
+                        .compose("")
+                        .title())
+                .endsWith("may have become the baseline");
     }
 
     @Test
