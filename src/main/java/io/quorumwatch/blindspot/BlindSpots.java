@@ -42,6 +42,7 @@ public final class BlindSpots {
         spots.addAll(unavailableProbes(file));
         spots.addAll(uncheckedPeerCertificates(file.state()));
         spots.addAll(CheckBlindSpots.of(file.state()));
+        spots.addAll(silentLeader(file.state(), now));
         spots.addAll(DarkLogs.of(file, now));
         spots.addAll(MissingInputs.ofReplies(file.state()));
         return spots;
@@ -101,6 +102,27 @@ public final class BlindSpots {
             }
         }
         return spots;
+    }
+
+    /** Followers keep following a leader that no longer answers its clients, and only a check through them shows the difference. */
+    private static List<BlindSpot> silentLeader(ClusterState state, Instant now) {
+        ObservedMember leader = state.lastLeader();
+        if (state.topology() != Topology.LEADER
+                || leader == null
+                || leader.reachable(now)
+                || !state.service(now).serves()
+                || state.members().stream()
+                        .anyMatch(member -> member.up()
+                                && (member.passesConsensusCheck()
+                                        || member.signals().isTrue(Signal.LEADS)))) {
+            return List.of();
+        }
+        return List.of(new BlindSpot(
+                state.plan().watched(),
+                leader.name(),
+                keys(Condition.NO_SERVING_MEMBER),
+                "the last leader does not respond, and its followers do not show whether clients get replies",
+                "Try a write from a client, and restore the agent's access to " + leader.name() + "."));
     }
 
     static List<String> keys(Condition... conditions) {

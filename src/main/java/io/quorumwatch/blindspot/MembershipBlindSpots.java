@@ -41,7 +41,8 @@ final class MembershipBlindSpots {
                     cluster,
                     null,
                     CONDITIONS,
-                    "the agent sees only " + own.member() + ", so it approves no restart",
+                    "the agent sees only " + own.member()
+                            + ", so it approves no restart, and can miss a stuck leader and the lag of a follower",
                     "Let one agent watch all members, over HTTP or a clustered event bus."));
         } else if (unknown > 0) {
             spots.add(
