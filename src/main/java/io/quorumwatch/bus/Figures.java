@@ -11,7 +11,7 @@ public final class Figures {
     /** {@code leader-multiple}: the members that lead, a list of names; empty when none does. */
     public static final String LEADERS = "leaders";
 
-    /** The time of the latest good backup, in ISO 8601. */
+    /** The time of the latest backup that counts, in ISO 8601. */
     public static final String LAST_BACKUP_AT = "last_backup_at";
 
     /** {@code leader-multiple}: how many members the committee has, a whole number. */

@@ -165,7 +165,10 @@ public enum MetricNames {
             "watched",
             "member"),
     BACKUP_AGE(
-            Type.GAUGE, "backup_age_seconds", "Age of the latest good backup. Absent while none is known.", "watched"),
+            Type.GAUGE,
+            "backup_age_seconds",
+            "Age of the latest backup, whose content is not checked. Absent while none is known.",
+            "watched"),
     CHAIN_HEAD_AGE(
             Type.GAUGE,
             "chain_head_age_seconds",
