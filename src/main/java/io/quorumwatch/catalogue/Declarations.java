@@ -3,6 +3,7 @@ package io.quorumwatch.catalogue;
 import io.quorumwatch.bus.Word;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param startPause null if members may start under writes
  * @param fullDatabaseRepair how to make room in the database of a stopped member; empty if the profile does not say
  * @param wrongData the conditions that take a member out of its readiness route
+ * @param stopsWrites the outages that take every member out of its readiness route
  * @hidden
  */
 public record Declarations(
@@ -40,7 +42,8 @@ public record Declarations(
         Duration dropoutWait,
         @Nullable StartPause startPause,
         String fullDatabaseRepair,
-        Map<String, WrongDataScope> wrongData) {
+        Map<String, WrongDataScope> wrongData,
+        Set<String> stopsWrites) {
 
     /** When a condition proves that its subjects are the ones with the wrong data. */
     public enum WrongDataScope implements Word {
@@ -92,7 +95,21 @@ public record Declarations(
                                 pause.get("signal").text(), pause.get("message").text()))
                         .orElse(null),
                 restartAdvice(files, "full-database").map(ProfileNode::text).orElse(""),
-                readWrongData(files));
+                readWrongData(files),
+                readStopsWrites(files));
+    }
+
+    private static Set<String> readStopsWrites(List<ProfileNode> files) {
+        Set<String> conditions = new HashSet<>();
+        sections(files, "rules")
+                .forEach(rules -> rules.entries().forEach((name, rule) -> {
+                    if (rule.isMap() && rule.get("stops-writes").flag()) {
+                        conditions.add(name);
+                    } else {
+                        conditions.remove(name);
+                    }
+                }));
+        return Set.copyOf(conditions);
     }
 
     private static Map<String, WrongDataScope> readWrongData(List<ProfileNode> files) {

@@ -1,8 +1,11 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.bus.ClientCheck;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.state.Serving.Reason;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,13 +56,18 @@ final class ReadinessRules {
 
     /** The election allowance keeps a slow election from alerting anyone, but clients fail while it runs. */
     private @Nullable Serving lastingFailure() {
-        if (outlastsElection(history.detachedSince())) {
+        if (outlastsElection(history.detachedSince())
+                || (!history.isAttached() && cluster.service(now).fails())) {
             boolean cutOff = new Symptoms(cluster, member, now).othersHaveLeader();
             return new Serving(cutOff ? Reason.CUT_OFF : Reason.NO_LEADER, history.detachedSince());
         }
         if (member.signals().isTrue(SelfReport.ENTRIES_WAITING)
                 || (has(FORWARDS) && StuckLeader.withWaitingWrites(cluster, now) != null)) {
             return new Serving(Reason.STALLED, null);
+        }
+        Verdict outage = cluster.findings().outage();
+        if (outage != null && stopsWrites(outage)) {
+            return new Serving(Reason.UNHEALTHY, outage.since());
         }
         for (CheckFailure failure : member.checkFailures()) {
             if (failure.meaning() == CheckFailure.Meaning.OUTAGE
@@ -69,6 +77,13 @@ final class ReadinessRules {
             }
         }
         return null;
+    }
+
+    /** A condition that only awaits a success does not count, because members without clients would never have one. */
+    private boolean stopsWrites(Verdict outage) {
+        return Declarations.of(cluster.plan().catalogue()).stopsWrites().contains(outage.condition())
+                && !outage.evidence().containsKey(Figures.AWAITS_SUCCESS)
+                && cluster.soleLeader(now) != null;
     }
 
     private boolean outlastsElection(@Nullable Instant since) {

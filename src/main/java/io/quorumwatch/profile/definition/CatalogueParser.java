@@ -135,8 +135,10 @@ final class CatalogueParser {
                 "keep-firing",
                 "recovers-with",
                 "wrong-data",
+                "stops-writes",
                 "needs");
         var unusedScope = Declarations.WrongDataScope.read(node);
+        var unusedFlag = node.get("stops-writes").flag();
         Condition builtIn = Condition.ofKey(key);
         if (limits.containsKey(key)
                 || (builtIn != null && (builtIn.aboutTheAgent() || !CONCERNS.contains(builtIn.concern())))) {

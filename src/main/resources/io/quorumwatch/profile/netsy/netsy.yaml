@@ -389,6 +389,7 @@ rules:
     above: 5s
     for: {warning: 15s, page: 30s, clear-after: 5s}
     availability: not_ready
+    stops-writes: true
     summary: Writes miss their deadline because they wait for object storage
     description: The mean duration of a synchronous write, including its wait in the Primary's queue, is above {threshold} s.
   # Half of the second for which the Primary waits for receipts.
@@ -413,6 +414,7 @@ rules:
     when: [{value: {unchanged: commit-index}, above: 3s}]
     for: {warning: 25s, page: 45s, clear-after: 5s}
     availability: not_ready
+    stops-writes: true
     summary: The Primary fails every write
     description: Writes keep failing, and the committed revision does not advance.
   database-write-failed:
