@@ -6,7 +6,7 @@ import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;
 import java.util.Optional;
 
-/** Says to pause writes before a member starts, where it would miss those that the leader still buffers. In an outage, the start comes first. */
+/** Says to pause writes before a member starts, where that start puts writes at risk. In an outage, the start comes first. */
 record StartPause(ClusterState state, Instant now) {
 
     Optional<String> before(String name) {
@@ -17,10 +17,10 @@ record StartPause(ClusterState state, Instant now) {
             return Optional.empty();
         }
         ObservedMember leader = state.soleLeader(now);
-        boolean buffers = leader != null
+        boolean risky = leader != null
                 && !leader.equals(member)
                 && !leader.stopped()
                 && leader.signals().get(pause.signal()) > 0;
-        return buffers ? Optional.of(state.plan().text().render(pause.message(), name)) : Optional.empty();
+        return risky ? Optional.of(state.plan().text().render(pause.message(), name)) : Optional.empty();
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.profile.vault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
@@ -45,13 +46,18 @@ public final class VaultDeriver implements Deriver {
         }
     }
 
+    private static final String LISTS_MINORITY = "lists-minority";
+
     private final LeaderAddressDeriver addresses = new LeaderAddressDeriver();
     private final SecondLeaders secondLeaders;
 
     /** The nodes whose latest scrape succeeded. */
     private final Map<String, Node> nodes = new HashMap<>();
 
+    private int configured;
+
     public VaultDeriver(ClusterConfig cluster) {
+        configured = cluster.members().size();
         secondLeaders = new SecondLeaders(cluster);
     }
 
@@ -74,6 +80,16 @@ public final class VaultDeriver implements Deriver {
             signals.set(Signal.LEADS, 0);
         }
         return new Derivation(Scope.ALL, signals.build(), null, null);
+    }
+
+    @Override
+    public MemberReading enrich(MemberReading reading, Look scrape, PageIndex page) {
+        if (!(2 * reading.signals().get(Signal.COMMITTEE_SIZE) < configured)) {
+            return reading;
+        }
+        Signals.Builder signals = reading.signals().toBuilder();
+        signals.set(LISTS_MINORITY, 1);
+        return reading.with(signals.build());
     }
 
     /** {@code NaN} if the standbys may as well be those of another active node. */
@@ -103,6 +119,7 @@ public final class VaultDeriver implements Deriver {
 
     @Override
     public void keepOnly(Set<String> members) {
+        configured = members.size();
         addresses.keepOnly(members);
         nodes.keySet().retainAll(members);
         secondLeaders.keepOnly(members);

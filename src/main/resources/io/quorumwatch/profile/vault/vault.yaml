@@ -78,6 +78,8 @@ signals:
   initialized: [{request: health, field: /initialized}]
   # 1 on a node that leads a cluster of its own, which then counts as outside the group.
   alone: [{metrics: [leader_address], how: derived, by-one-member: true}]
+  # 1 on a leader whose member list lacks a majority of the configured nodes.
+  lists-minority: [{metrics: [vault_raft_peers], how: derived, by-one-member: true}]
   own-followers: [{metrics: [leader_cluster_address], how: derived, by-one-member: true}]
   # Vault reports it from 1.19.
   removed: [{request: health, field: /removed_from_cluster, missing: 0}]
@@ -113,8 +115,9 @@ signals:
   spare-voters: [{metrics: [vault_autopilot_failure_tolerance], only-when-leading: true, by-one-member: true}]
   autopilot-healthy: [{metrics: [vault_autopilot_healthy], only-when-leading: true, by-one-member: true}]
   # Vault fails a request that it cannot audit, and still passes its health check. The counters appear with the first request.
+  # A standby that serves reads audits them itself.
   unready:
-    - {metrics: [vault_audit_log_request_failure, vault_audit_log_request_count], how: mostly-failing, only-when-leading: true, by-one-member: true}
+    - {metrics: [vault_audit_log_request_failure, vault_audit_log_request_count], how: mostly-failing, by-one-member: true}
   in-flight: [{metrics: [vault_core_in_flight_requests], not-labels: {cluster: ""}, only-when-leading: true, by-one-member: true}]
   handled: [{metrics: [vault_core_handle_request_count], how: sum, only-when-leading: true, by-one-member: true}]
   # A token is optional, so check and inspect must not report these two as missing.
@@ -146,6 +149,12 @@ restart-advice:
   loopback-address: >-
     Remove it from the member list (`vault operator raft remove-peer`), stop it, and wait until the others have a leader. Then correct the
     address that it advertises, move its Raft data aside, and let it join them again.
+  # Without a token, or if it did not see the change, the agent cannot tell a recovery from a node that was initialized by mistake.
+  pause-writes-for-start:
+    signal: lists-minority
+    message: >-
+      Most nodes are not in the leader's member list, and on their old data they can elect a second leader. If you recovered the leader on
+      purpose, start them only with empty data. Otherwise pause writes, and stop the leader first.
   refuse:
     - signal: license-terminated
       protects-data: true
@@ -236,6 +245,7 @@ rules:
     above: 2500
     when: leads
     availability: not_ready
+    stops-writes: true
     for: {warning: 5s, page: 15s, clear-after: 10s}
     blind-spot: none
     summary: "requests to {member} wait for an audit device"

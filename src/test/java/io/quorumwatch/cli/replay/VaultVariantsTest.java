@@ -10,6 +10,7 @@ import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +42,14 @@ class VaultVariantsTest {
         boolean hasLeader = true;
         boolean autopilot = true;
         boolean redacted;
+
+        /** How many nodes the leader lists, if the agent has a token. */
+        int listed;
+
         String licence = "";
         String clusterId = "";
         final Set<Integer> wiped = new HashSet<>();
+        final Map<Integer, String> extraMetrics = new HashMap<>();
 
         Cluster(int size, int voters, boolean declared) {
             this.size = size;
@@ -78,15 +84,23 @@ class VaultVariantsTest {
             }
             boolean leads = hasLeader && node == 0;
             String address = redacted || !hasLeader || isolated.contains(node) ? "" : "http://m0:1";
-            Map<String, JsonResponse> responses = Map.of(
+            Map<String, JsonResponse> responses = new HashMap<>(Map.of(
                     "health",
                             json("'initialized': true, 'sealed': false, 'standby': " + !leads + licence
                                     + ", 'cluster_id': '" + clusterId + "'"),
                     "leader",
                             json(
                                     "'ha_enabled': true, 'is_self': %s, 'leader_address': '%s', 'raft_committed_index': 9, 'raft_applied_index': 9"
-                                            .formatted(leads, address)));
+                                            .formatted(leads, address))));
             StringBuilder metrics = new StringBuilder("vault_raft_storage_stats_term{peer_id=\"m" + node + "\"} 3\n");
+            metrics.append(extraMetrics.getOrDefault(node, ""));
+            if (leads && listed > 0) {
+                metrics.append("vault_raft_peers " + listed + "\n");
+                String servers = IntStream.range(0, listed)
+                        .mapToObj(n -> "{'node_id': 'm%d', 'voter': true, 'address': 'm%d:2'}".formatted(n, n))
+                        .collect(Collectors.joining(", "));
+                responses.put("raft", json("'data': {'config': {'servers': [" + servers + "]}}"));
+            }
             if (leads && autopilot) {
                 metrics.append("vault_autopilot_failure_tolerance " + Math.max(0, spare(unhealthy)) + "\n");
                 for (int peer = 0; peer < size; peer++) {
@@ -105,6 +119,10 @@ class VaultVariantsTest {
 
         RestartAdvice advice(int node) {
             return RestartAdvice.of(watch.snapshot(), "m" + node, now);
+        }
+
+        boolean isReady(int node) {
+            return watch.clusterState().readiness("m" + node, now).ready();
         }
 
         List<String> firing() {
@@ -139,6 +157,68 @@ class VaultVariantsTest {
         cluster.run(30);
 
         assertThat(cluster.watch.fired()).contains("node-uninitialized").doesNotContain("own-cluster");
+    }
+
+    @Test
+    void aStandbyThatCannotAuditItsReadsIsNotReadyUntilItGetsNone() {
+        Cluster cluster = new Cluster(3, 3, true);
+        cluster.run(20);
+        for (int requests = 0; requests < 10; requests++) {
+            cluster.extraMetrics.put(
+                    1,
+                    "vault_audit_log_request_count " + requests + "\nvault_audit_log_request_failure " + requests
+                            + "\n");
+            cluster.run(2);
+        }
+        assertThat(IntStream.range(0, 3).filter(cluster::isReady)).containsExactly(0, 2);
+        assertThat(cluster.firing()).containsOnly("member-not-serving");
+
+        cluster.run(14);
+        assertThat(cluster.isReady(1)).isTrue();
+    }
+
+    @Test
+    void aBlockedAuditLogTakesEveryNodeOutUntilNoRequestWaits() {
+        Cluster cluster = new Cluster(3, 3, true);
+        cluster.run(20);
+        for (int requests = 0; requests < 15; requests++) {
+            cluster.extraMetrics.put(
+                    0,
+                    "vault_audit_log_request_count " + requests + "\nvault_audit_log_request_sum " + 5000 * requests
+                            + "\n");
+            cluster.run(2);
+        }
+        assertThat(cluster.firing()).contains("audit-slow");
+        assertThat(IntStream.range(0, 3).filter(cluster::isReady)).isEmpty();
+
+        cluster.run(40);
+        assertThat(IntStream.range(0, 3).filter(cluster::isReady)).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void anAgentThatMissedARecoveryWarnsOfTheStartOfTheFormerVoters(int listed) {
+        Cluster cluster = new Cluster(3, 3, false);
+        cluster.stopped.addAll(listed == 1 ? Set.of(1, 2) : Set.of(2));
+        cluster.autopilot = false;
+        cluster.listed = listed;
+        cluster.run(20);
+
+        assertThat(cluster.advice(2)).matches(RestartAdvice::safe);
+        assertThat(cluster.advice(2).warnings())
+                .filteredOn(warning -> warning.contains("can elect a second leader"))
+                .hasSize(listed == 1 ? 1 : 0);
+    }
+
+    @Test
+    void withoutTheMemberListALoneLeaderRefusesTheStartOfTheOthers() {
+        Cluster cluster = new Cluster(3, 3, false);
+        cluster.run(20);
+        cluster.stopped.addAll(Set.of(1, 2));
+        cluster.autopilot = false;
+        cluster.run(20);
+
+        assertThat(cluster.advice(2).reason()).isEqualTo(RestartAdvice.Reason.MAY_BE_RUNNING);
     }
 
     @Test
