@@ -14,6 +14,18 @@ symptoms:
   connectivity: {conditions: [server-registry-incomplete, node-deregistered]}
 
 causes:
+  history-lost:
+    remedy:
+      - if: [history-lost]
+        brief: &keep-all-data Unless you restored it on purpose, stop the clients that write and keep the bucket and every node's data, old and new.
+        backup: [*keep-all-data, Copy the bucket and each data directory before you change them.]
+        destructive: >-
+          Check that the nodes have their original bucket and `key_prefix`. If not, stop all of them and start them on the original bucket
+          and data directories, which needs no approval. Only if the objects are gone, restore the bucket from its versions or a backup.
+        action: [{run: pause-writes, of: none}, {run: backup, of: voters}]
+        then: [{inspect: [disk, data], of: voters}, {run: restore, of: voters, loses-writes: true}]
+      - step: Check that the nodes have their original bucket and `key_prefix`.
+        action: {inspect: [disk, data], of: voters}
   split-brain:
     summary: Two sides accept writes independently, so their data diverges.
     when: [own-cluster, history-diverging]

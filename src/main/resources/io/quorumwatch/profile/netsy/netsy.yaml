@@ -39,7 +39,7 @@ questions:
     conditions: [replicas-ineligible]
     also:
       [member-degraded, member-lagging, replica-receipts-stale, replica-data-gap, replica-writes-failing, catch-up-stuck, partition,
-       history-diverging, history-rewritten]
+       history-diverging, history-rewritten, history-lost]
     at-least: {replication-streams: required-receipts, last-write-replicas: required-receipts}
     otherwise: fewer Replicas count than a quorum write needs
     figures: ["{last-write-replicas} healthy at the last write", "{required-receipts} required", "{replication-streams} connected", "lag {lag}"]
@@ -308,6 +308,7 @@ conditions:
     warning: 2m
     summary: The number of nodes registered with the Elector differs from the cluster size
     description: The Elector computes the majority for an election from the registered nodes.
+  history-lost: {availability: affected}
   voter-unwatched: off
   elector-absent: on
   elector-multiple: on
