@@ -187,7 +187,8 @@ public final class MaintenanceManager extends VerticleBase {
                                 .addKeyValue("window", PrivateJson.encode(window.toJson()))
                                 .log("maintenance_added");
                     })
-                    .map(unconfirmed -> new Added(window, unconfirmed));
+                    .map(unconfirmed ->
+                            new Added(store.set().windows().getOrDefault(window.id(), window), unconfirmed));
         });
     }
 

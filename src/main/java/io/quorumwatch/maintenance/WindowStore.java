@@ -43,8 +43,16 @@ final class WindowStore {
         return problems;
     }
 
-    /** Adds a window, unless it cannot be persisted. */
+    /** Adds a window, unless it cannot be persisted. If its id is known, the first window stays, and must not have ended. */
     void add(Window window, Instant now) {
+        Window first = set.windows().get(window.id());
+        if (set.tombstones().containsKey(window.id())
+                || (first != null && first.scope().isOver(now))) {
+            throw new MaintenanceException(
+                    Kind.CONFLICT,
+                    "the window of this Idempotency-Key has ended",
+                    "use a new key to add another window");
+        }
         if (file == null) {
             throw new MaintenanceException(
                     Kind.CONFLICT, "this agent cannot persist maintenance windows", "set agent.journal-directory");

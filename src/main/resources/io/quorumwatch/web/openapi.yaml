@@ -718,7 +718,7 @@ paths:
       summary: Add a maintenance window
       security: [{writeToken: []}, {writeTokenHeader: []}]
       parameters:
-        - {name: Idempotency-Key, in: header, schema: {type: string}, description: A repeated request with the same key and body adds no second window.}
+        - {name: Idempotency-Key, in: header, schema: {type: string}, description: "A repeated request with the same key and body returns the first window, or 409 if that has ended recently."}
       requestBody:
         required: true
         description: At most 4 KiB. Requires either `clusters` or `all_clusters`, and either `for` or `until`.

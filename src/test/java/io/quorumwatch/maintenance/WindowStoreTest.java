@@ -54,6 +54,17 @@ class WindowStoreTest {
     }
 
     @Test
+    void aRepeatedIdKeepsItsWindowAndIsRefusedOnceThatHasEnded() {
+        store.add(window("first", NOW.plusSeconds(90)), NOW.plusSeconds(30));
+        assertThat(store.set().windows()).containsEntry("first", window("first"));
+
+        store.end("first", NOW);
+        assertThatThrownBy(() -> store.add(window("first"), NOW)).hasMessageContaining("has ended");
+        assertThatThrownBy(() -> store.add(window("second", NOW.plusSeconds(120)), NOW.plusSeconds(60)))
+                .hasMessageContaining("has ended");
+    }
+
+    @Test
     void keepsADamagedFileAndReportsItUntilItIsDeleted() throws IOException {
         String damaged = Files.readString(file).replaceFirst("\"kv\"", "");
         Files.writeString(file, damaged);
