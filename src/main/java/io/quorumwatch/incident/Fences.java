@@ -24,6 +24,8 @@ record Fences(CaseFile file, Instant now) {
 
     private static final String SPLIT_BRAIN = "split-brain";
     private static final String SHARED_ID = "shared-id";
+    private static final String EMPTY_LEADER = "empty-leader";
+    private static final String SERVED_WITHOUT_DATA = "served-without-data";
 
     /** Returns the facts with the present fences, which follow from the previous evaluation. */
     List<IncidentFact> addTo(List<IncidentFact> facts, Incident previous) {
@@ -34,6 +36,7 @@ record Fences(CaseFile file, Instant now) {
                         earlier.stream(),
                         Situation.of(previous).stream().flatMap(this::carriedOut),
                         ofRivals(previous),
+                        ofEmptyMembers(previous),
                         earlier.stream().flatMap(this::ofRejectedSide),
                         ofDroppedVoters())
                 .flatMap(each -> each)
@@ -90,6 +93,19 @@ record Fences(CaseFile file, Instant now) {
                 .filter(fact -> fact.kind() == IncidentFact.Kind.LEADING
                         && fact.members().size() > 1)
                 .flatMap(leading -> fence(leading.members(), leading.members(), sharedId ? SHARED_ID : SPLIT_BRAIN));
+    }
+
+    /** Members that served without the data could elect a leader again, which would overwrite the member that still has it. */
+    private Stream<IncidentFact> ofEmptyMembers(Incident previous) {
+        if (!file.runbook().keepsStopped(EMPTY_LEADER)
+                || previous.facts().stream().noneMatch(fact -> fact.kind() == IncidentFact.Kind.DATA_LOST)) {
+            return Stream.empty();
+        }
+        List<String> empty = file.members().stream()
+                .filter(member -> member.history().observed().signals().isTrue(SERVED_WITHOUT_DATA))
+                .map(MemberCase::name)
+                .toList();
+        return fence(empty, List.of(), EMPTY_LEADER);
     }
 
     /** A fenced member that leads again while its rival is stopped is the side that the operator has chosen. */

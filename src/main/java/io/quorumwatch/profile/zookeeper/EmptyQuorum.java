@@ -41,6 +41,9 @@ final class EmptyQuorum {
 
         /** It has not served since a leader with less data was elected. */
         private boolean hasTheData;
+
+        /** When it last served, another server had the data. */
+        private boolean servedWithoutData;
     }
 
     private final Map<String, Server> servers = new HashMap<>();
@@ -72,6 +75,7 @@ final class EmptyQuorum {
         if (leads && zxid < server.highestZxid) {
             findTheData(zxid, new Fall(server.highestZxid, now.plus(REPORTED_FOR)));
         }
+        server.servedWithoutData = hasCopy();
     }
 
     private void findTheData(long leaderZxid, Fall found) {
@@ -92,7 +96,16 @@ final class EmptyQuorum {
 
     /** Whether the leader lacks data that the ensemble had. */
     boolean lacksData() {
-        return fall != null || servers.values().stream().anyMatch(each -> each.hasTheData);
+        return fall != null || hasCopy();
+    }
+
+    /** Whether the server could help to overwrite the data that another still has. That outlasts the loss of its quorum. */
+    boolean servedWithoutData(String name) {
+        return server(name).servedWithoutData && hasCopy();
+    }
+
+    private boolean hasCopy() {
+        return servers.values().stream().anyMatch(each -> each.hasTheData);
     }
 
     /** Whether such a server runs, which it would not after a deliberate restore. */

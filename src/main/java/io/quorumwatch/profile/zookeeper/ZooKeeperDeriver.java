@@ -61,6 +61,7 @@ public final class ZooKeeperDeriver implements Deriver {
         signals.set("endangers-data", leads && emptyQuorum.excludesAbsentServer() ? 1 : 0);
         // Its followers have the same data, and must stay stopped too.
         signals.set("excludes-data", serves && emptyQuorum.excludesRunningServer() ? 1 : 0);
+        signals.set("served-without-data", emptyQuorum.servedWithoutData(name) ? 1 : 0);
         QuorumCertificate.addTo(signals, look);
         return new Derivation(Scope.ALL, signals.build(), null, null);
     }

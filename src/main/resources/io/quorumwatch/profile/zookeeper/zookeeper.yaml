@@ -65,6 +65,7 @@ signals:
   # It leads or follows without that data, and the other server runs.
   endangers-data: [{metrics: [last_processed_zxid], how: derived}]
   excludes-data: [{metrics: [last_processed_zxid], how: derived}]
+  served-without-data: [{metrics: [last_processed_zxid], how: derived}]
   # Not the whole zxid: a new leader reports its own epoch at once, but its followers do so only after the first write.
   commit-index: [{request: state, field: /zab_counter}, {metrics: [last_processed_zxid], how: derived}]
   term:
