@@ -126,20 +126,26 @@ final class HistoryLost implements Rule {
     private void trackRestart(ClusterView view, MemberView member, MemberReading reading) {
         LastIndex before = last.get(member.name());
         double index = reading.seen() ? committed(member, view) : Double.NaN;
+        Double ledIn =
+                reading.signals().isTrue(Signal.LEADS) ? reading.signals().get(Signal.TERM) : null;
         double required = before == null ? leaderIndex : Math.max(before.index(), leaderIndex);
+        if (before != null && !reading.restarted() && ledIn != null && ledIn.equals(before.ledIn())) {
+            // It has won no new election, and may not know yet that it was replaced.
+            required = before.index();
+        }
         if (before != null && (reading.restarted() || (before.interrupted() && index < required))) {
             Instant until = reading.answeredAt().plus(REPORTED_FOR);
             boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
             former.putIfAbsent(member.name(), new FormerIndex(required, until, identityChanged));
         }
         if (!Double.isNaN(index)) {
-            last.put(member.name(), new LastIndex(index, reading.identity(), false));
+            last.put(member.name(), new LastIndex(index, reading.identity(), ledIn, false));
             if (member.equals(view.singleLeader(reading.answeredAt()))) {
                 FormerIndex had = former.get(member.name());
                 leaderIndex = had == null ? index : Math.max(index, had.index());
             }
         } else if (before != null) {
-            last.put(member.name(), new LastIndex(before.index(), before.identity(), true));
+            last.put(member.name(), new LastIndex(before.index(), before.identity(), before.ledIn(), true));
         }
     }
 
@@ -161,7 +167,12 @@ final class HistoryLost implements Rule {
         }
     }
 
-    private record LastIndex(double index, @Nullable String identity, boolean interrupted) {}
+    /** A member's latest report. {@code ledIn} is its term if it led, {@code NaN} in a system that reports none. */
+    private record LastIndex(
+            double index,
+            @Nullable String identity,
+            @Nullable Double ledIn,
+            boolean interrupted) {}
 
     /** What a member had committed before its restart, and until when that is held against it. */
     private record FormerIndex(double index, Instant until, boolean identityChanged) {}

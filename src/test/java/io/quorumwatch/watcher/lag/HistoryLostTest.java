@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.watcher.rule.Scene;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A cluster that is started over empty directories elects a leader and takes writes as if nothing had happened. */
 class HistoryLostTest {
@@ -64,6 +67,27 @@ class HistoryLostTest {
         scene.run(15);
 
         scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, OK", "3, FIRING"})
+    void aReplacedLeaderThatReturnsBehindPagesOnlyAfterANewElection(int term, VerdictState expected) {
+        scene.actor(1).says(Signal.TERM, 2);
+        scene.run(3);
+        scene.actor(1).fails(ScrapeFailure.TIMEOUT);
+        scene.actor(3).fails(ScrapeFailure.TIMEOUT);
+        scene.actor(2).commitIndex(60_000);
+        scene.actor(2).leads();
+        scene.run(20);
+        scene.actor(2).fails(ScrapeFailure.REFUSED);
+        scene.run(10);
+
+        scene.actor(1).says(Signal.TERM, term);
+        scene.actor(1).answers();
+        scene.actor(3).answers();
+        scene.run(15);
+
+        scene.expect(HISTORY_LOST, expected);
     }
 
     @Test
