@@ -153,8 +153,8 @@ restart-advice:
   pause-writes-for-start:
     signal: lists-minority
     message: >-
-      Most nodes are not in the leader's member list, and on their old data they can elect a second leader. If you recovered the leader on
-      purpose, start them only with empty data. Otherwise pause writes, and stop the leader first.
+      Most nodes are not in the leader's member list, and on their old data they can elect a second leader. If they are new, or you
+      recovered the leader on purpose, start them only with empty data. Otherwise pause writes, and stop the leader first.
   refuse:
     - signal: license-terminated
       protects-data: true

@@ -207,6 +207,8 @@ class VaultVariantsTest {
         assertThat(cluster.advice(2)).matches(RestartAdvice::safe);
         assertThat(cluster.advice(2).warnings())
                 .filteredOn(warning -> warning.contains("can elect a second leader"))
+                .as("a cluster that grows from one node looks the same")
+                .allMatch(warning -> warning.contains("If they are new"))
                 .hasSize(listed == 1 ? 1 : 0);
     }
 
