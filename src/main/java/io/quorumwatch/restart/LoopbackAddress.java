@@ -2,7 +2,6 @@ package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.catalogue.RestartPolicy;
-import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
 import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.state.ClusterState;
@@ -34,14 +33,6 @@ record LoopbackAddress(ClusterState state, ObservedMember target, List<ObservedM
                 .map(own -> "The member list has " + target.name() + " at the loopback address " + own
                         + ", which other hosts cannot reach, so its restart can stop the cluster. " + correction()
                         + " That correction needs no approval, and ends this refusal.");
-    }
-
-    /** Whether the target is a voter that could have such an address without the agent's knowledge. */
-    static boolean isUnchecked(ClusterState state, ObservedMember target) {
-        return !state.membership().listed()
-                && state.membership().voters().contains(target.name())
-                && state.topology() != Topology.EXTERNAL
-                && !RestartPolicy.loopbackCorrection(state.plan().catalogue()).isEmpty();
     }
 
     private String correction() {

@@ -34,10 +34,6 @@ record RestartWarnings(
             warnings.add(
                     "The agent cannot read how many standbys must confirm a commit. Check synchronous_standby_names on the primary first.");
         }
-        if (LoopbackAddress.isUnchecked(state, target)) {
-            warnings.add(
-                    "Without the member list, the agent cannot check that its peers have a usable address for it.");
-        }
         if (leavesUnseenLinksToElect()) {
             warnings.add(state.plan()
                     .text()

@@ -22,17 +22,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The {@code restart-advice} section of a profile. {@code server-1} leads. */
 class ProfileRestartAdviceTest {
 
-    private static final String NO_LIST =
-            "Without the member list, the agent cannot check that its peers have a usable address for it.";
-
     @Test
     void warnsBySignalAndRoleUntilTheMemberIsDown() throws InvalidConfigException {
         ClusterLedger ledger = cluster("""
             warn: [{signal: leads, message: "{member} leads."}, {roles: [member], message: Rounds stop.}, {roles: [learner], message: Never.}]
             """);
-        assertThat(advice(ledger, "server-2").warnings()).containsExactly(NO_LIST, "Rounds stop.");
+        assertThat(advice(ledger, "server-2").warnings()).containsExactly("Rounds stop.");
         assertThat(advice(ledger, "server-1").message())
-                .isEqualTo("2 of 3 voters keep serving; quorum needs 2. " + NO_LIST + " server-1 leads. Rounds stop.");
+                .isEqualTo("2 of 3 voters keep serving; quorum needs 2. server-1 leads. Rounds stop.");
 
         ledger.hear(Reading.of("server-2").at(START).failed(ScrapeFailure.REFUSED));
         assertThat(advice(ledger, "server-2").warnings()).isEmpty();

@@ -80,7 +80,7 @@ class RecommendedRestartTest {
     void aStepGetsOnlyItsOwnRestartApproved() {
         List<RankedCause> causes = List.of(cause(Likelihood.LIKELY, "server-2"));
 
-        assertThat(advice("server-2", causes, firing("leak")).explanation())
+        assertThat(advice("server-2", causes, firing("leak")).message())
                 .isEqualTo(
                         "The next step for leak restarts server-2, and a majority stays without it. Follow that step: `quorumwatch explain acme`.");
         assertThat(advice("server-3", causes, firing("leak")).reason()).isEqualTo(Reason.CONDITION_TRUE);

@@ -95,13 +95,10 @@ class UncertainApprovalsTest {
     }
 
     @Test
-    void aVotersAddressIsUncheckedWithoutTheMemberList() {
+    void aHealthyClusterWithoutAMemberListGetsNoWarning() {
         mesh();
         cluster.run(20);
-        assertThat(advice("m1").warnings()).singleElement().asString().contains("Without the member list");
 
-        list("m0", "m1", "m2");
-        cluster.run(5);
         assertThat(advice("m1").safe()).isTrue();
         assertThat(advice("m1").warnings()).isEmpty();
     }
