@@ -126,8 +126,7 @@ final class HistoryLost implements Rule {
     private void trackRestart(ClusterView view, MemberView member, MemberReading reading) {
         LastIndex before = last.get(member.name());
         double index = reading.seen() ? committed(member, view) : Double.NaN;
-        Double ledIn =
-                reading.signals().isTrue(Signal.LEADS) ? reading.signals().get(Signal.TERM) : null;
+        Double ledIn = Claim.of(reading.signals()).leads() ? reading.signals().get(Signal.TERM) : null;
         double required = before == null ? leaderIndex : Math.max(before.index(), leaderIndex);
         if (before != null && !reading.restarted() && ledIn != null && ledIn.equals(before.ledIn())) {
             // It has won no new election, and may not know yet that it was replaced.
