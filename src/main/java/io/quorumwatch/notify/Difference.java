@@ -1,7 +1,5 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.bus.Audience;
-import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.config.ClusterConfig;
@@ -68,18 +66,6 @@ record Difference(NewsRule rule, Alert alert, Statement kind, String key) {
     /** A person who has read "may not be serving" is waiting for the answer, so for them only a stated outage counts. */
     boolean changesKnownOutage() {
         return news().lastSaid(forPeople() ? Statement.OUTAGE : Statement.NOT_PROVEN);
-    }
-
-    /** On-call's page also brings the news to people who have the open alert of another audience in the same place. */
-    boolean precedesOutagePage() {
-        if (!pages()) {
-            return Outages.isAboutToPage(alert.content());
-        }
-        return forPeople()
-                && !isFirst()
-                && alert.audience() != Audience.ON_CALL
-                && key.equals(Statement.OUTAGE.key(Impact.Service.NOT_SERVING.word()))
-                && !Outages.pages(alert.content());
     }
 
     /** Whether nothing gathers with a warning: the receiver groups changes by itself, or the agent reports its own failure. */

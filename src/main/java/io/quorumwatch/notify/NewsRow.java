@@ -46,7 +46,11 @@ public enum NewsRow implements Reason {
             it -> it.begins(Statement.OUTAGE),
             RowWait.of(GATHERING)
                     .but(RowWait.NONE, "for a page's first outage", it -> it.pages() && !it.changesKnownOutage())
-                    .but(OUTAGE_PAGE_WITHIN, "if its page is about to follow", Difference::precedesOutagePage)),
+                    .but(
+                            OUTAGE_PAGE_WITHIN,
+                            "if its page is about to follow",
+                            it -> !it.pages()
+                                    && Outages.isAboutToPage(it.alert().content()))),
 
     STEP_WITHDRAWN(
             "A step that stops a member or can lose data no longer applies.",

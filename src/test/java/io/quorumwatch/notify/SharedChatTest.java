@@ -10,7 +10,6 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,16 +22,11 @@ class SharedChatTest {
     private final Simulation world = new Simulation(1, "kv");
     private final IncidentDraft incident = new IncidentDraft(world);
 
-    @BeforeEach
-    void securityIsPaged() {
+    @Test
+    void chatGetsOneMessageForOneFactAndThePagerAnAlertForEachAudience() {
         publish(Service.SERVING, BREACH, WARNING);
         world.settle();
-    }
 
-    @Test
-    void chatGetsOneMessageForTheOutageAndThePagerAnAlertForEachAudience() {
-        publish(Service.NOT_SERVING, BREACH, WARNING);
-        world.advance(3);
         publish(Service.NOT_SERVING, BREACH, WARNING, OUTAGE_PAGE);
         world.advance(60);
 
@@ -42,11 +36,14 @@ class SharedChatTest {
     }
 
     @Test
-    void chatLearnsOfAnOutageWhosePageIsTurnedOff() {
-        publish(Service.NOT_SERVING, BREACH, WARNING);
-        world.advance(35);
+    void anOutageThatDoesNotPageYetIsReportedAtOnce() {
+        publish(Service.SERVING, BREACH, WARNING);
+        world.settle();
 
-        assertThat(world.slack.news()).contains("kv page");
+        publish(Service.NOT_SERVING, BREACH, WARNING);
+        world.advance(2);
+
+        assertThat(world.slack.news()).containsExactly("kv page");
         assertThat(world.slack.last().json().encode()).contains("kv is down");
     }
 
