@@ -1,6 +1,5 @@
 package io.quorumwatch.cli.replay;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the WAL positions of Patroni show, on made-up responses of the nodes a, b and c. At first a is the primary. */
 @Tag("simulation")
@@ -267,7 +267,11 @@ class PatroniWalTest {
         String status = status(name, node);
         responses.put(
                 "status",
-                json(200, node.reportsStreaming ? status : status.replaceAll("'(replication_state|patroni)':[^,]*,", "")));
+                json(
+                        200,
+                        node.reportsStreaming
+                                ? status
+                                : status.replaceAll("'(replication_state|patroni)':[^,]*,", "")));
         responses.put("lock", json(node.lock ? 200 : 503, "{}"));
         responses.put("liveness", json(200, "{}"));
         watch.look(RecordedLooks.of(1, now, now, name, null, 200, "", false, null, responses));
