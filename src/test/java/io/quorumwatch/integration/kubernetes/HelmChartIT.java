@@ -220,8 +220,13 @@ class HelmChartIT {
                 .isEqualTo(KubeTools.find(manifests, "Role")
                         .at("/metadata/namespace")
                         .asText());
-        assertThat(KubeTools.find(manifests, "Role").findValues("verbs"))
-                .hasToString("[[\"list\",\"watch\"], [\"get\"], [\"list\"]]");
+        assertThat(KubeTools.find(manifests, "Role").path("rules"))
+                .map(rule -> rule.path("resources") + " " + rule.path("verbs"))
+                .containsExactly(
+                        "[\"pods\"] [\"list\",\"watch\"]",
+                        "[\"statefulsets\"] [\"get\"]",
+                        "[\"poddisruptionbudgets\"] [\"list\"]",
+                        "[\"persistentvolumeclaims\"] [\"get\"]");
         assertThat(webhook.path("failurePolicy").asText()).isEqualTo("Ignore");
         assertThat(expressions(webhook))
                 .containsAll(Stream.of(pods.selector().split(","))
