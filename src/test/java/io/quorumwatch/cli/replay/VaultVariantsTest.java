@@ -302,6 +302,21 @@ class VaultVariantsTest {
         assertThat(cluster.firing().contains("quorum-margin")).isEqualTo(expected);
     }
 
+    /** A leader whose disk hangs keeps its role without a majority, so the role alone must not overrule the count. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIdleLeaderWithoutHalfOfTheNodesServesOnlyIfTheNonVotersAreDeclared(boolean declared) {
+        Cluster cluster = new Cluster(5, 3, declared);
+        cluster.run(10);
+        cluster.stopped.addAll(Set.of(2, 3, 4));
+        cluster.run(10);
+        cluster.unhealthy.addAll(cluster.stopped);
+        cluster.run(60);
+
+        assertThat(cluster.watch.fired().contains("quorum-lost")).isEqualTo(!declared);
+        assertThat(cluster.watch.clusterState().service(cluster.now).serves()).isEqualTo(declared);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLostLeaderIsReported(boolean redacted) {
