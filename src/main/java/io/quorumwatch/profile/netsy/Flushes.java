@@ -14,12 +14,16 @@ final class Flushes {
     /** Whether a synchronous write has stored a later revision than those that could not be flushed. */
     private boolean overtaken;
 
+    /** Whether the latest flush may be one that failed before the first scrape. Counters do not show the order. */
+    private boolean mayHaveFailed;
+
     void update(PageIndex metrics) {
         double newErrors = StorageErrors.chunkWrites(metrics, "async", "error");
         double newSuccesses = StorageErrors.chunkWrites(metrics, "async", "success");
         double newSyncWrites = StorageErrors.chunkWrites(metrics, "sync", "success");
         lastFailed = newSuccesses == successes && (lastFailed || newErrors > errors);
         overtaken = lastFailed && (overtaken || newSyncWrites > syncWrites);
+        mayHaveFailed = Double.isNaN(errors) ? newErrors > 0 : mayHaveFailed && newSuccesses == successes;
         resigned = StorageErrors.isReplicaWithoutBuffer(metrics);
         errors = newErrors;
         successes = newSuccesses;
@@ -34,6 +38,11 @@ final class Flushes {
     /** Unless a late flush follows, the records stay missing: the next Primary uploads only what is newer than the latest stored revision. */
     boolean leftGap() {
         return overtaken && resigned;
+    }
+
+    /** Whether the writes from before the first scrape may have had the order that leaves a gap. */
+    boolean mayHaveLeftGap() {
+        return mayHaveFailed && syncWrites > 0 && resigned;
     }
 
     boolean lastFailed() {

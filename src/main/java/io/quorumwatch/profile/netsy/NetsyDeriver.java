@@ -46,6 +46,7 @@ public final class NetsyDeriver implements Deriver {
     private final Map<String, StoredWrites> storedWrites = new HashMap<>();
     private final Map<String, SlowStages> stages = new HashMap<>();
     private final StorageGap storageGap = new StorageGap();
+    private final StorageGap possibleGap = new StorageGap();
     private final int configuredSize;
     private int memberCount;
     private @Nullable String learnedId;
@@ -71,6 +72,7 @@ public final class NetsyDeriver implements Deriver {
             flushes.remove(member);
             storedWrites.remove(member);
             storageGap.restarted(member);
+            possibleGap.restarted(member);
         }
         if (!isOurs(member, said.clusterId())) {
             streams.forget(member);
@@ -147,8 +149,11 @@ public final class NetsyDeriver implements Deriver {
         StoredWrites stored = storedWrites.computeIfAbsent(member, name -> new StoredWrites());
         signals.set(StoredWrites.SIGNAL, stored.update(page, own, now) ? 1 : 0);
         signals.set("flush-settled", own.areSettled() ? 1 : 0);
-        storageGap.update(member, own, NetsyPage.sum(page, "netsy_primary_snapshot_age_seconds"), now);
+        double snapshotAge = NetsyPage.sum(page, "netsy_primary_snapshot_age_seconds");
+        storageGap.update(member, own.leftGap(), snapshotAge, now);
+        possibleGap.update(member, own.mayHaveLeftGap(), snapshotAge, now);
         signals.set("storage-gap", storageGap.isOpen() ? 1 : 0);
+        signals.set("storage-gap-unknown", possibleGap.isOpen() && !storageGap.isOpen() ? 1 : 0);
         signals.set("late-flush-due", storageGap.isLateFlushDue(member, now) ? 1 : 0);
     }
 
@@ -199,6 +204,7 @@ public final class NetsyDeriver implements Deriver {
         flushes.keySet().retainAll(members);
         storedWrites.keySet().retainAll(members);
         storageGap.keepOnly(members);
+        possibleGap.keepOnly(members);
         memberCount = members.isEmpty() ? memberCount : members.size();
     }
 }

@@ -24,8 +24,8 @@ final class StorageGap {
     private Instant snapshotAt = Instant.MIN;
 
     /** Adds a scrape. The age of the snapshot is 0 on a Primary that has not created one. */
-    void update(String member, Flushes flushes, double snapshotAgeSeconds, Instant now) {
-        if (flushes.leftGap()) {
+    void update(String member, boolean leftGap, double snapshotAgeSeconds, Instant now) {
+        if (leftGap) {
             leftAt.putIfAbsent(member, now);
         } else {
             leftAt.remove(member);

@@ -217,6 +217,8 @@ group-signals:
   late-flush-due: [{metrics: [netsy_state_health, netsy_object_storage_writes_total], how: derived}]
   # 1 on all nodes while object storage lacks records that a former Primary never flushed.
   storage-gap: [{metrics: [netsy_state_health, netsy_object_storage_writes_total], how: derived}]
+  # 1 on all nodes while that is possible, because a former Primary had a failed flush before the agent first scraped it.
+  storage-gap-unknown: [{metrics: [netsy_state_health, netsy_object_storage_writes_total], how: derived}]
   # Seconds from a Replica's last receipt to the Primary's last write. The receipt age itself grows on an idle cluster.
   receipt-delay: [{metrics: [netsy_replica_receipt_age_seconds], how: derived}]
   cluster-size: [{metrics: [netsy_info], how: derived}]
@@ -712,6 +714,9 @@ restart-advice:
       message: "{member} is the Elector, so writes can stop until a new Primary is elected."
     - signal: storage-gap
       message: Back up the data directory of {member} first, because object storage lacks some of its records.
+    # A refusal would let one old error block every restart until the next snapshot.
+    - signal: storage-gap-unknown
+      message: Back up the data directory of {member} first, because the agent cannot tell whether an earlier failed flush left a gap in object storage.
     - signal: consecutive-storage-errors
       message: Repair object storage or the credentials of {member} first, because it cannot start without them.
     - signal: leads

@@ -4,16 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
+import io.quorumwatch.restart.RestartAdvice;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A Primary that resigns with an unflushed buffer leaves records on the nodes alone. The expectations are model-labelled. */
 @Tag("simulation")
 class NetsyStorageGapTest {
 
     private static final String GAP = "object-storage-gap";
+    private static final String UNKNOWN_GAP = "cannot tell whether an earlier failed flush left a gap";
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
     private final NetsyWatch watch = new NetsyWatch(3);
@@ -92,14 +96,62 @@ class NetsyStorageGapTest {
         assertThat(watch.fired()).doesNotContain(GAP);
     }
 
+    @Test
+    void anAgentThatRestartsBeforeThereIsAPrimaryAsksForABackupUntilTheNextSnapshot() {
+        failAFlush(1);
+        watch.cluster().stepDown("node-2");
+        watch.watchFor(MINUTE);
+        watch.agentRestarts();
+        watch.watchFor(MINUTE);
+        watch.cluster().becomePrimary("node-3");
+        watch.watchFor(MINUTE.multipliedBy(5));
+        assertThat(approval("node-2")).contains(UNKNOWN_GAP);
+        assertThat(approval("node-3")).contains(UNKNOWN_GAP);
+
+        watch.cluster().start("node-2");
+        watch.watchFor(MINUTE.multipliedBy(5));
+        assertThat(approval("node-3")).contains(UNKNOWN_GAP);
+
+        watch.cluster().export("node-3", "netsy_primary_snapshot_age_seconds", 1, 1);
+        watch.watchFor(MINUTE);
+        assertThat(approval("node-3")).doesNotContain(UNKNOWN_GAP);
+        assertThat(watch.fired()).doesNotContain(GAP);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, true", "1, 1, false", "0, 0, false"})
+    void anEarlierFailureIsInDoubtOnlyWithALaterRecordAndNoLaterFlush(int records, int flushes, boolean inDoubt) {
+        failAFlush(records);
+        watch.agentRestarts();
+        watch.watchFor(MINUTE);
+        assertThat(approval("node-3")).doesNotContain(UNKNOWN_GAP);
+
+        exportWrites("async", "success", flushes);
+        watch.cluster().stepDown("node-2");
+        watch.cluster().becomePrimary("node-3");
+        watch.watchFor(MINUTE.multipliedBy(5));
+        assertThat(approval("node-2").contains(UNKNOWN_GAP)).isEqualTo(inDoubt);
+    }
+
+    private String approval(String node) {
+        RestartAdvice advice = RestartAdvice.of(
+                watch.snapshot(), node, watch.clusterState().reading().answeredAt());
+        assertThat(advice.safe()).as(advice.message()).isTrue();
+        return advice.message();
+    }
+
     private void resignAfterAFailedFlush(int laterRecords) {
+        failAFlush(laterRecords);
+        watch.cluster().stepDown("node-2");
+        watch.cluster().becomePrimary("node-3");
+        watch.watchFor(Duration.ofSeconds(2));
+    }
+
+    private void failAFlush(int laterRecords) {
         watch.watchFor(MINUTE);
         exportWrites("async", "error", 1);
         watch.watchFor(Duration.ofSeconds(2));
         exportWrites("sync", "success", laterRecords);
-        watch.cluster().stepDown("node-2");
-        watch.cluster().becomePrimary("node-3");
-        watch.watchFor(Duration.ofSeconds(2));
     }
 
     private void exportWrites(String mode, String result, int count) {
