@@ -2,6 +2,8 @@ package io.quorumwatch.blindspot;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
@@ -83,6 +85,23 @@ final class MembershipBlindSpots {
                             "the leader does not confirm that every configured voter votes",
                             "Give the agent a token that can read the member list, or set the committee-size parameter to the number of voters and `role: learner` on each non-voter."));
         }
+        if (hasUncheckedAddresses(state)) {
+            spots.add(new BlindSpot(
+                    cluster,
+                    null,
+                    List.of(Condition.QUORUM_MARGIN.key()),
+                    "without the member list, restart advice cannot see a voter that is listed at a loopback address and could not rejoin",
+                    "Let the agent read the member list, or check the addresses in it before a restart."));
+        }
         return spots;
+    }
+
+    /** Only under a leader, because the list may be unavailable without one whatever the agent is allowed to read. */
+    private static boolean hasUncheckedAddresses(ClusterState state) {
+        return !state.membership().listed()
+                && state.membership().voters().size() > 1
+                && state.topology() != Topology.EXTERNAL
+                && state.members().stream().anyMatch(member -> member.current(Signal.LEADS) > 0)
+                && !RestartPolicy.loopbackCorrection(state.plan().catalogue()).isEmpty();
     }
 }

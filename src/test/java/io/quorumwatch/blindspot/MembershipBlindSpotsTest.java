@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The blind spots at the end of recordings of real etcd clusters. */
+/** The blind spots at the end of recordings of real clusters. */
 @Tag("simulation")
 class MembershipBlindSpotsTest {
 
@@ -29,7 +29,27 @@ class MembershipBlindSpotsTest {
         "learner-role-advice, `role: learner` on each learner"
     })
     void explainsTheDifference(String recording, String expected) throws IOException {
-        Path directory = Path.of("src/test/resources/recordings/etcd", recording);
+        assertThat(spots("etcd/" + recording))
+                .anyMatch(text -> text.contains(expected))
+                .noneMatch(text -> text.contains("remove `role"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "vault/rolling-restart, true",
+        "vault/planned-removal, false",
+        "vault/on-consul, false",
+        "etcd/unstarted-voter, false",
+        "netsy/healthy, false"
+    })
+    void theAddressesOfAnUnreadMemberListAreUnchecked(String recording, boolean expected) throws IOException {
+        assertThat(spots(recording))
+                .filteredOn(text -> text.contains("listed at a loopback address"))
+                .hasSize(expected ? 1 : 0);
+    }
+
+    private static List<String> spots(String recording) throws IOException {
+        Path directory = Path.of("src/test/resources/recordings", recording);
         ClusterConfig cluster =
                 TestClusters.load(directory.resolve(RecordingFiles.CONFIG)).get(0);
         CaseFile file = new CaseFile(Profiles.load().profile(cluster).plan(cluster));
@@ -39,9 +59,8 @@ class MembershipBlindSpotsTest {
         });
         replay.play(directory, change -> {});
 
-        assertThat(BlindSpots.of(file, file.state().reading().answeredAt()))
+        return BlindSpots.of(file, file.state().reading().answeredAt()).stream()
                 .map(spot -> spot.reason() + " " + spot.remedy())
-                .anyMatch(text -> text.contains(expected))
-                .noneMatch(text -> text.contains("remove `role"));
+                .toList();
     }
 }
