@@ -403,7 +403,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: the node marked a block with an invalid message as safe{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The block should have been replaced. This is a consensus failure, and bridged funds are at risk. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, pause the bridge of the node and call the chain's maintainers. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The block should have been replaced. This is a consensus failure, and bridged funds are at risk. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, pause the bridge of the node unless you know that its `safe` tag means only local-safe, and call the chain's maintainers. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchDataDiverged
         expr: quorumwatch:condition_firing:alerting{condition="data-diverged"}
         labels:

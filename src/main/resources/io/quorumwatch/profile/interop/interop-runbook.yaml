@@ -11,7 +11,8 @@ causes:
         step:
           - &chains "Is parameters.chains still right? If not, correct it and reload the agent. Continue only if it is right."
           - &pause >-
-            Enable the interop filter's failsafe, pause the bridge of {member} and call the chain's maintainers.
+            Enable the interop filter's failsafe, pause the bridge of {member} unless you know that its `safe` tag means only local-safe,
+            and call the chain's maintainers.
             GET /api/v1/clusters/{cluster}/messages?status=invalid lists the transactions.
         action: {inspect: agent}
         then: &pause-actions [{run: failsafe}, {run: pause-bridge}, {escalate: member}]
