@@ -113,8 +113,12 @@ public final class KubernetesApi implements KubernetesObjects {
                 .compose(read -> vertx.executeBlocking(() -> parse(body), false))
                 .compose(json -> response.statusCode() == 200 && json.has("metadata")
                         ? Future.succeededFuture(json)
-                        : Future.failedFuture("status " + response.statusCode() + ": "
-                                + json.path("message").asText("not a Kubernetes object")));
+                        : Future.failedFuture(failure(response.statusCode(), json)));
+    }
+
+    private static IOException failure(int status, JsonNode body) {
+        String message = "status " + status + ": " + body.path("message").asText("not a Kubernetes object");
+        return status == 403 ? new Forbidden(message) : new IOException(message);
     }
 
     private static Future<Void> stream(HttpClientResponse response, Handler<Buffer> chunks) {

@@ -45,7 +45,7 @@ record VolumeClaims(Map<String, List<String>> byPod) {
         });
     }
 
-    /** A claim that cannot be read counts as kept, so that a role without that permission holds no rollout. */
+    /** A claim that the role may not read counts as kept, so that such a role holds no rollout. Any other failure leaves the guard unsure. */
     private static Future<List<String>> deleted(KubernetesObjects api, String namespace, PodObject pod) {
         // Only a scheduled pod keeps its claim from being deleted.
         if (pod.json().at("/spec/nodeName").asText().isEmpty()) {
@@ -55,7 +55,9 @@ record VolumeClaims(Map<String, List<String>> byPod) {
                 .map(volume -> volume.at("/persistentVolumeClaim/claimName").asText())
                 .filter(name -> name.matches(Workload.NAME))
                 .map(name -> api.find("/api/v1/namespaces/" + namespace + "/persistentvolumeclaims/" + name)
-                        .otherwise(MissingNode.getInstance()))
+                        .recover(failure -> failure instanceof KubernetesObjects.Forbidden
+                                ? Future.succeededFuture(MissingNode.getInstance())
+                                : Future.failedFuture(failure)))
                 .toList();
         return Future.all(claims)
                 .map(all -> claims.stream()

@@ -54,7 +54,7 @@ final class SimulatedKubernetes implements KubernetesObjects {
     /** The names of the volume claims that are being deleted. */
     final Set<String> deletedClaims = new TreeSet<>();
 
-    boolean forbidsClaims;
+    Throwable claimsFailure;
 
     private final SimulatedEtcd etcd;
     private final Map<Integer, ObjectNode> pods = new TreeMap<>();
@@ -79,8 +79,8 @@ final class SimulatedKubernetes implements KubernetesObjects {
         }
         if (path.contains("/persistentvolumeclaims/")) {
             String deletion = deletedClaims.contains(name) ? "'2026-01-01T00:00:00Z'" : "null";
-            return forbidsClaims
-                    ? Future.failedFuture("403 Forbidden")
+            return claimsFailure != null
+                    ? Future.failedFuture(claimsFailure)
                     : Future.succeededFuture(
                             Pods.yaml("metadata: {name: %s, deletionTimestamp: %s}".formatted(name, deletion)));
         }

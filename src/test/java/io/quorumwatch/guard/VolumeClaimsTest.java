@@ -1,9 +1,12 @@
 package io.quorumwatch.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.quorumwatch.client.KubernetesObjects;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,9 +80,17 @@ class VolumeClaimsTest {
     @Test
     void aRoleThatCannotReadClaimsHoldsNothing() throws Exception {
         deleteAllClaims();
-        cluster.kubernetes.forbidsClaims = true;
+        cluster.kubernetes.claimsFailure = new KubernetesObjects.Forbidden("status 403");
 
         assertThat(cluster.delete(2, STATEFUL_SET).allowed()).isTrue();
+    }
+
+    @Test
+    void anyOtherFailureToReadAClaimApprovesNothing() {
+        deleteAllClaims();
+        cluster.kubernetes.claimsFailure = new IOException("status 429");
+
+        assertThatThrownBy(() -> cluster.delete(2, STATEFUL_SET)).hasMessageContaining("status 429");
     }
 
     @Test
