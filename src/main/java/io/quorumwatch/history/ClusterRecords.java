@@ -1,6 +1,7 @@
 package io.quorumwatch.history;
 
 import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.recovery.LastKnownMembers;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -26,6 +28,8 @@ public final class ClusterRecords {
 
     /** The revision at which each observation last changed, by its id. */
     private final Map<String, Long> changedAt = new HashMap<>();
+
+    private final Map<String, PositionAtStart> positionsAtStart = new HashMap<>();
 
     private Set<String> configured = Set.of();
     private long revision;
@@ -67,6 +71,12 @@ public final class ClusterRecords {
     /** Null if this agent has not seen them. */
     public synchronized @Nullable LastKnownMembers members(String cluster) {
         return record(cluster).members();
+    }
+
+    /** The {@link io.quorumwatch.catalogue.StoredPosition} of the cluster at these addresses, if it has one. */
+    public synchronized Optional<Verdict> storedPosition(String cluster, Set<String> addresses) {
+        return Optional.ofNullable(positionsAtStart.get(cluster))
+                .flatMap(stored -> stored.verdict(cluster, addresses, record(cluster)));
     }
 
     /** New positions alone cause no save. */
@@ -167,6 +177,7 @@ public final class ClusterRecords {
     synchronized void clear() {
         records.replaceAll((cluster, known) -> new ClusterRecord(known.addresses(), List.of(), null));
         changedAt.clear();
+        positionsAtStart.clear();
         revision++;
     }
 
@@ -195,7 +206,12 @@ public final class ClusterRecords {
         restoredSinceConfigured = true;
         stored.forEach((cluster, restored) -> {
             restored.observations().forEach(each -> add(cluster, each));
-            rememberIfNewer(cluster, restored.members());
+            LastKnownMembers members = restored.members();
+            rememberIfNewer(cluster, members);
+            if (members != null) {
+                positionsAtStart.put(
+                        cluster, new PositionAtStart(restored.addresses(), members.majorityPosition(), members.at()));
+            }
             if (!configured.contains(cluster)) {
                 identify(cluster, restored.addresses());
             }

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.state.ClusterState;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -94,6 +96,17 @@ public record LastKnownMembers(
         return RecoveryBook.of(state.plan().catalogue()).plans().isEmpty()
                 ? null
                 : new LastKnownUpdate(stored == null ? EMPTY : stored, Set.of(), state, now).result();
+    }
+
+    /** The highest position that a majority of the voters has reported; 0 if unknown. */
+    public long majorityPosition() {
+        return members.stream()
+                .filter(entry -> entry.role() == Role.VOTER)
+                .flatMap(entry -> Stream.ofNullable(entry.position()))
+                .sorted(Comparator.reverseOrder())
+                .skip(votes / 2)
+                .findFirst()
+                .orElse(0L);
     }
 
     /** Whether more than positions have changed. */

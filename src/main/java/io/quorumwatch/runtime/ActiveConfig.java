@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.history.ClusterRecords;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -203,13 +205,31 @@ final class ActiveConfig {
         monitored = next.clusters().stream().collect(Collectors.toMap(ClusterConfig::name, cluster -> cluster));
         checkCapacity(next.memberCount());
         List<WatchPlan> present = plans.of(next.clusters());
-        Map<String, List<Verdict>> standing = restored.standing(present.stream()
-                .filter(plan -> !plan.cluster().equals(before.get(plan.watched())))
-                .toList());
+        Map<String, List<Verdict>> standing = restoredVerdicts(
+                restored,
+                present.stream()
+                        .filter(plan -> !plan.cluster().equals(before.get(plan.watched())))
+                        .toList());
         return watchers.resume(standing, restored.until())
                 .compose(resumed -> outputs.watch(next))
                 .compose(tracked -> watchers.watch(present))
                 .compose(evaluating -> sources.apply(next.clusters(), standing, restored.until()))
                 .andThen(read -> selfMonitor.keepOnly(next.clusters()));
+    }
+
+    private Map<String, List<Verdict>> restoredVerdicts(Remembered restored, List<WatchPlan> started) {
+        Map<String, List<Verdict>> verdicts = new HashMap<>(restored.standing(started));
+        ClusterRecords records = outputs.history().records();
+        for (WatchPlan plan : started) {
+            records.storedPosition(
+                            plan.watched(),
+                            ClusterMemory.of(plan, Instant.MIN, null, List.of()).addresses())
+                    .ifPresent(position -> verdicts.merge(
+                            plan.watched(),
+                            List.of(position),
+                            (standing, added) -> Stream.concat(standing.stream(), added.stream())
+                                    .toList()));
+        }
+        return verdicts;
     }
 }

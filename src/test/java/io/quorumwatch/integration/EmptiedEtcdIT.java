@@ -9,7 +9,9 @@ import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.EtcdWriter;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.RunningAgent;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A real etcd whose volume did not come back with it. */
 class EmptiedEtcdIT {
@@ -40,6 +42,36 @@ class EmptiedEtcdIT {
                             .isEqualTo("affected");
                     assertThat(view.get("/api/v1/incidents").body()).contains("--data-dir");
                 });
+            }
+        }
+    }
+
+    @Test
+    void aLossWhileTheAgentIsDownIsFoundFromItsStateDirectory(@TempDir Path state) {
+        try (EtcdCluster etcd = EtcdCluster.start(1)) {
+            try (EtcdWriter writer = EtcdWriter.start(etcd, 50)) {
+                Eventually.passes(
+                        "some writes",
+                        Waiting.LIMIT,
+                        () -> assertThat(writer.written()).isGreaterThan(50));
+            }
+            String configuration =
+                    etcd.configuration("kv").replace("journal-directory: none", "journal-directory: " + state);
+            try (RunningAgent agent = RunningAgent.run(configuration)) {
+                agent.eventually(
+                        "it serves",
+                        view -> assertThat(view.get("/health/kv").status()).isEqualTo(200));
+                agent.stop();
+            }
+
+            etcd.kill(0);
+            etcd.takeDataAway(0);
+            etcd.restart(0);
+
+            try (RunningAgent agent = RunningAgent.run(configuration)) {
+                agent.eventually(
+                        "it reports the loss",
+                        view -> assertThat(view.get("/api/v1/incidents").body()).contains("history-lost"));
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.zookeeper;
 
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -58,6 +59,7 @@ final class EmptyQuorum {
         if (server.hasTheData && leads && server.lastZxid > 0 && zxid >= server.lastZxid) {
             // The data is back, and what the others reported without it no longer counts.
             servers.replaceAll((other, known) -> other.equals(name) ? known : new Server());
+            fall = null;
         }
         if (server.highestZxid == 0) {
             // A replacement under a new name has no earlier zxid of its own to fall below. One that serves may be in
@@ -76,6 +78,16 @@ final class EmptyQuorum {
             findTheData(zxid, new Fall(server.highestZxid, now.plus(REPORTED_FOR)));
         }
         server.servedWithoutData = hasCopy();
+    }
+
+    /** Records that this leader lacks writes, although its new epoch hides that. Call it before {@link #serves}. */
+    void leadsWithOlderData(String name, long zxid, Instant now) {
+        Server leader = server(name);
+        // During a known loss, the server that missed writes is the one with the original data.
+        if (!lacksData() && zxid >= leader.highestZxid) {
+            fall = new Fall(Long.MAX_VALUE, now.plus(REPORTED_FOR));
+            findTheData(leader.lastZxid, fall);
+        }
     }
 
     private void findTheData(long leaderZxid, Fall found) {
@@ -126,7 +138,13 @@ final class EmptyQuorum {
                 .toList();
         if (!empty.isEmpty()) {
             servers.forEach((name, server) -> server.hasTheData = !empty.contains(name));
+            return;
         }
+        active.forEach(verdict -> StoredPosition.of(verdict)
+                .ifPresent(zxid -> servers.values().forEach(server -> {
+                    server.lastZxid = zxid;
+                    server.highestZxid = zxid;
+                })));
     }
 
     void setMembers(Collection<String> names) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.zookeeper;
 
+import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
@@ -18,9 +19,11 @@ import java.util.Set;
 public final class ZooKeeperDeriver implements Deriver {
 
     private static final String ZXID = "state#/server_stats/last_processed_zxid";
+    private static final String SYNCED_FOLLOWERS = "monitor#/synced_followers";
     private static final Set<String> ENSEMBLE_STATES = Set.of("leader", "follower", "observer");
 
     private final EmptyQuorum emptyQuorum = new EmptyQuorum();
+    private final StaleLeaders staleLeaders = new StaleLeaders();
 
     /** Once true, it stays so: a standalone server then accepts writes that the ensemble never sees. */
     private boolean isEnsemble;
@@ -53,9 +56,10 @@ public final class ZooKeeperDeriver implements Deriver {
         boolean leads = state.equals("leader");
         boolean serves = ENSEMBLE_STATES.contains(state);
         if (serves) {
-            page.samples(ZXID).forEach(zxid -> emptyQuorum.serves(name, (long) zxid.value(), leads, look.answeredAt()));
+            page.samples(ZXID).forEach(zxid -> serves(look, page, state, (long) zxid.value()));
         } else {
             emptyQuorum.doesNotServe(name, true);
+            staleLeaders.doesNotServe(name, false);
         }
         signals.set("lacks-data", leads && emptyQuorum.lacksData() ? 1 : 0);
         signals.set("endangers-data", leads && emptyQuorum.excludesAbsentServer() ? 1 : 0);
@@ -66,6 +70,24 @@ public final class ZooKeeperDeriver implements Deriver {
         return new Derivation(Scope.ALL, signals.build(), null, null);
     }
 
+    private void serves(Look scrape, PageIndex page, String state, long zxid) {
+        String name = scrape.member().name();
+        boolean leads = state.equals("leader");
+        if (!leads) {
+            staleLeaders.serves(name, state.equals("follower"));
+        } else if (staleLeaders.leads(name, zxid, syncedFollowers(page))) {
+            emptyQuorum.leadsWithOlderData(name, zxid, scrape.answeredAt());
+        }
+        emptyQuorum.serves(name, zxid, leads, scrape.answeredAt());
+    }
+
+    private static double syncedFollowers(PageIndex page) {
+        return page.samples(SYNCED_FOLLOWERS).stream()
+                .mapToDouble(sample -> sample.value())
+                .findFirst()
+                .orElse(Double.NaN);
+    }
+
     @Override
     public int peerPort(Look scrape) {
         return QuorumCertificate.electionPort(scrape);
@@ -74,6 +96,9 @@ public final class ZooKeeperDeriver implements Deriver {
     @Override
     public void scrapeFailed(Look scrape) {
         emptyQuorum.doesNotServe(scrape.member().name(), false);
+        RequestFailure failure = scrape.cause();
+        staleLeaders.doesNotServe(
+                scrape.member().name(), failure != null && failure.kind() == RequestFailure.Kind.REFUSED);
     }
 
     @Override
@@ -85,5 +110,6 @@ public final class ZooKeeperDeriver implements Deriver {
     public void keepOnly(Set<String> members) {
         isEnsemble |= members.size() > 1;
         emptyQuorum.setMembers(members);
+        staleLeaders.keepOnly(members);
     }
 }

@@ -7,7 +7,9 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
@@ -53,6 +55,9 @@ final class HistoryLost implements Rule {
 
     /** The latest index of any leader, or what it still lacks. A member that was stopped or behind has lost that much if it comes to lead with less. */
     private double leaderIndex;
+
+    /** The cluster's {@link StoredPosition}, until a leader has reached it; otherwise 0. */
+    private long storedPosition;
 
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
@@ -109,6 +114,9 @@ final class HistoryLost implements Rule {
     @Override
     public void onScrape(ClusterView view, MemberView member, MemberReading reading) {
         Instant now = reading.answeredAt();
+        if (storedPosition > 0 && reading.seen()) {
+            compareWithStored(view, member, reading);
+        }
         trackRestart(view, member, reading);
         advances.keySet().retainAll(former.keySet());
         if (reading.restarted() || Claim.of(reading.signals()).isFollower()) {
@@ -119,6 +127,25 @@ final class HistoryLost implements Rule {
         FormerIndex had = former.get(member.name());
         if (had != null && (index(member, view) >= had.index() || now.isAfter(had.until()))) {
             former.remove(member.name());
+        }
+    }
+
+    /**
+     * Judges a member's first index after the agent's start. A position can include uncommitted entries, so only the loss of most of it counts.
+     * Each missing position stands for at least one entry of the log.
+     */
+    private void compareWithStored(ClusterView view, MemberView member, MemberReading reading) {
+        double position = RecoveryBook.of(view.plan().catalogue()).data().position().stream()
+                .findFirst()
+                .map(signal -> reading.signals().get(signal))
+                .orElse(Double.NaN);
+        double required = committed(member, view) + storedPosition - position;
+        if (position >= storedPosition && Claim.of(reading.signals()).leads()) {
+            storedPosition = 0;
+        } else if (position < storedPosition / 2.0 && required > 0 && !last.containsKey(member.name())) {
+            former.putIfAbsent(
+                    member.name(),
+                    new FormerIndex(required, reading.answeredAt().plus(REPORTED_FOR), false));
         }
     }
 
@@ -156,6 +183,7 @@ final class HistoryLost implements Rule {
 
     @Override
     public void restore(Verdict before, Instant now) {
+        storedPosition = StoredPosition.of(before).orElse(storedPosition);
         Instant until = before.standsUntil(now.plus(REPORTED_FOR));
         if (HISTORY_LOST.isOf(before) && until != null) {
             FormerIndex left = new FormerIndex(

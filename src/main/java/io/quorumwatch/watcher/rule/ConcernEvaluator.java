@@ -3,6 +3,7 @@ package io.quorumwatch.watcher.rule;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.FirstRound;
 import io.quorumwatch.state.VerdictUpdate;
@@ -39,7 +40,7 @@ public final class ConcernEvaluator {
     /** Continues the verdicts of an earlier agent, and reports them without waiting for a scrape; see {@link ConcernJudge#resume}. */
     public void resume(List<Verdict> before, Instant seenUntil, Instant now) {
         judge.resume(before, seenUntil, now);
-        firstRound = before.isEmpty() ? firstRound : null;
+        firstRound = before.stream().allMatch(each -> StoredPosition.of(each).isPresent()) ? firstRound : null;
     }
 
     public ConcernJudge judge() {

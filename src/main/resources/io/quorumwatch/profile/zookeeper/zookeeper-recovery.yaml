@@ -19,7 +19,9 @@ recovery:
     # A majority of empty servers can elect one of them, which then overwrites the survivors. In a bare majority every vote is needed, so
     # the newest survivor wins.
     lost-majority:
-      summary: Start just enough empty servers for a majority with {survivors}, and the others only after those serve.
+      summary: >-
+        Start just enough empty servers for a majority with {survivors}, and the others only after those serve.
+        If every survivor has missed writes, expect the page `zxid-regressed`, and go on.
       links: *guide
       by-election: true
       max-survivors: 2

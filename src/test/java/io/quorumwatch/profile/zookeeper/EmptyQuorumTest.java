@@ -6,11 +6,14 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.StoredPosition;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three servers were in the second epoch, and have stopped. */
 class EmptyQuorumTest {
@@ -65,7 +68,7 @@ class EmptyQuorumTest {
     }
 
     @Test
-    void aRecoveryFromAStaleSurvivorIsNotReported() {
+    void aLeaderIsComparedOnlyWithItsOwnZxid() {
         quorum.serves("c", 9 * EPOCH, true, NOW);
         quorum.doesNotServe("c", false);
         quorum.serves("a", 3 * EPOCH, true, NOW);
@@ -138,6 +141,44 @@ class EmptyQuorumTest {
         quorum.serves("c", 3 * EPOCH, true, NOW.plusSeconds(120));
 
         assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
+    void aStaleLeaderEndangersTheLastCopyUntilThatLeads() {
+        quorum.serves("c", 2 * EPOCH + 5000, true, NOW);
+        quorum.doesNotServe("c", false);
+        quorum.leadsWithOlderData("a", 3 * EPOCH, NOW);
+        quorum.serves("a", 3 * EPOCH, true, NOW);
+        assertThat(quorum.excludesAbsentServer()).isTrue();
+
+        quorum.doesNotServe("a", false);
+        quorum.leadsWithOlderData("c", 3 * EPOCH, NOW);
+        quorum.serves("c", 3 * EPOCH, true, NOW);
+
+        assertThat(quorum.lacksData()).isFalse();
+    }
+
+    @Test
+    void aStaleLeaderIsStillReportedAfterItHasOverwrittenTheLastCopy() {
+        quorum.serves("c", 2 * EPOCH + 5000, true, NOW);
+        quorum.doesNotServe("c", false);
+        quorum.leadsWithOlderData("a", 3 * EPOCH, NOW);
+        quorum.serves("c", 3 * EPOCH, false, NOW);
+        quorum.serves("a", 3 * EPOCH + 1, true, NOW);
+
+        assertThat(quorum.lacksData()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "3, false"})
+    void aRestartedAgentComparesTheLeaderWithTheStoredZxid(long epoch, boolean lost) {
+        EmptyQuorum resumed = new EmptyQuorum();
+        resumed.setMembers(List.of("a", "b", "c"));
+        resumed.resume(List.of(StoredPosition.verdict("zk", 2 * EPOCH + 100, NOW)));
+
+        resumed.serves("a", epoch * EPOCH, true, NOW);
+
+        assertThat(resumed.excludesAbsentServer()).isEqualTo(lost);
     }
 
     private void electAnEmptyLeader() {

@@ -125,6 +125,28 @@ class HistoryLostTest {
         scene.expectFiring(HISTORY_LOST, Severity.PAGE);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 8, FIRING", "39990, 50000, OK", "40000, 50010, OK", "40000, 8, OK"})
+    void aRestartedAgentComparesWithTheStoredRevision(int revision, int index, VerdictState expected) {
+        scene.useRulesOf("etcd");
+        scene.agentRestartsWithPosition(40_000);
+        scene.all(actor -> actor.says(Signal.REVISION, revision));
+
+        comeBackWith(index, 1, 2, 3);
+
+        scene.expect(HISTORY_LOST, expected);
+    }
+
+    @Test
+    void aLossWhileTheAgentWasDownEndsOnTheOriginalData() {
+        aRestartedAgentComparesWithTheStoredRevision(1, 8, VerdictState.FIRING);
+
+        scene.all(actor -> actor.says(Signal.REVISION, 40_000));
+        comeBackWith(50_010, 1, 2, 3);
+
+        scene.expect(HISTORY_LOST, VerdictState.OK);
+    }
+
     @Test
     void aClusterThatCommitsItsLastEntriesOnceMoreHasLostNothing() {
         comeBackWith(50_006, 1, 2, 3);

@@ -15,6 +15,7 @@ import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.TestCatalogues;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
@@ -322,6 +323,12 @@ public final class Scene {
         Instant until = now;
         now = now.plus(away);
         panel.resume(stood, until, now);
+    }
+
+    /** Restarts the agent with this position in its status history. */
+    public void agentRestartsWithPosition(long position) {
+        agentRestarts();
+        panel.resume(List.of(StoredPosition.verdict(plan.watched(), position, now)), now, now);
     }
 
     /** The judges say again what stands, with the present figures. */

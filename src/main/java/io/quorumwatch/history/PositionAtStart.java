@@ -1,0 +1,30 @@
+package io.quorumwatch.history;
+
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What the stored history said of a cluster's data when the agent started. It reveals data that was lost while the agent was down too.
+ *
+ * @param addresses those of the cluster that had this position
+ */
+record PositionAtStart(Set<String> addresses, long position, Instant at) {
+
+    /** A cluster that has served for longer since then was watched, so any loss has been reported already. */
+    private static final Duration MAX_SERVICE = Duration.ofMinutes(10);
+
+    /** Empty if the position is unknown or outdated, or the name now means another cluster. */
+    Optional<Verdict> verdict(String cluster, Set<String> configured, ClusterRecord present) {
+        long served = Intervals.of(
+                        present.observations().stream().flatMap(each -> each.times(Span.Kind.SERVING).parts().stream()))
+                .millisBetween(at.toEpochMilli(), Long.MAX_VALUE);
+        return position == 0 || served > MAX_SERVICE.toMillis() || Collections.disjoint(addresses, configured)
+                ? Optional.empty()
+                : Optional.of(StoredPosition.verdict(cluster, position, at));
+    }
+}
