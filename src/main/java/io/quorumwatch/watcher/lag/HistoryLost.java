@@ -53,8 +53,11 @@ final class HistoryLost implements Rule {
     /** How often each restarted member has advanced as the leader. */
     private final Map<String, Integer> advances = new HashMap<>();
 
-    /** The latest index of any leader, or what it still lacks. A member that was stopped or behind has lost that much if it comes to lead with less. */
+    /** The latest index of any leader. A member that was stopped or behind has lost that much if it comes to lead with less. */
     private double leaderIndex;
+
+    /** What {@link #leaderIndex} was before it fell. Members that return later lack the same, and do not prolong the report. */
+    private @Nullable FormerIndex lost;
 
     /** The cluster's {@link StoredPosition}, until a leader has reached it; otherwise 0. */
     private long storedPosition;
@@ -154,13 +157,17 @@ final class HistoryLost implements Rule {
         LastIndex before = last.get(member.name());
         double index = reading.seen() ? committed(member, view) : Double.NaN;
         Double ledIn = Claim.of(reading.signals()).leads() ? reading.signals().get(Signal.TERM) : null;
-        double required = before == null ? leaderIndex : Math.max(before.index(), leaderIndex);
+        if (lost != null && (leaderIndex >= lost.index() || reading.answeredAt().isAfter(lost.until()))) {
+            lost = null;
+        }
+        double reached = lost == null ? leaderIndex : lost.index();
+        double required = before == null ? reached : Math.max(before.index(), reached);
         if (before != null && !reading.restarted() && ledIn != null && ledIn.equals(before.ledIn())) {
             // It has won no new election, and may not know yet that it was replaced.
             required = before.index();
         }
         if (before != null && (reading.restarted() || (before.interrupted() && index < required))) {
-            Instant until = reading.answeredAt().plus(REPORTED_FOR);
+            Instant until = lost == null ? reading.answeredAt().plus(REPORTED_FOR) : lost.until();
             boolean identityChanged = !Objects.equals(before.identity(), reading.identity());
             former.putIfAbsent(member.name(), new FormerIndex(required, until, identityChanged));
         }
@@ -168,7 +175,10 @@ final class HistoryLost implements Rule {
             last.put(member.name(), new LastIndex(index, reading.identity(), ledIn, false));
             if (member.equals(view.singleLeader(reading.answeredAt()))) {
                 FormerIndex had = former.get(member.name());
-                leaderIndex = had == null ? index : Math.max(index, had.index());
+                if (lost == null && had != null && index < leaderIndex) {
+                    lost = new FormerIndex(leaderIndex, had.until(), had.identityChanged());
+                }
+                leaderIndex = index;
             }
         } else if (before != null) {
             last.put(member.name(), new LastIndex(before.index(), before.identity(), before.ledIn(), true));

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A cluster that is started over empty directories elects a leader and takes writes as if nothing had happened. */
 class HistoryLostTest {
@@ -114,6 +115,40 @@ class HistoryLostTest {
         comeBackWith(100, 1, 2, 3);
         scene.expect(HISTORY_LOST, VerdictState.FIRING);
         comeBackWith(50_010, 1, 2, 3);
+        scene.expect(HISTORY_LOST, VerdictState.OK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {5, 20})
+    void aMemberThatJoinsLateAndLeadsDoesNotPageAgain(int joinsAfterMinutes) {
+        scene.actor(3).fails(ScrapeFailure.REFUSED);
+        comeBackWith(8, 1, 2);
+        scene.run(joinsAfterMinutes * 60);
+        scene.actor(3).answers();
+        comeBackWith(joinsAfterMinutes * 60 + 20, 3);
+        scene.run(11 * 60);
+        scene.actor(1).follows();
+        scene.actor(3).leads();
+        scene.run(5);
+
+        scene.actor(1).restarts();
+        scene.actor(1).commitIndex(5000);
+        scene.run(30);
+
+        scene.expect(HISTORY_LOST, VerdictState.OK);
+    }
+
+    @Test
+    void aRestartAtItsEndDoesNotRenewIt() {
+        comeBackWith(8, 1, 2, 3);
+        scene.run(14 * 60 + 30);
+        scene.all(actor -> actor.fails(ScrapeFailure.REFUSED));
+        scene.run(30);
+        scene.all(Scene.Actor::answers);
+
+        comeBackWith(5000, 1, 2, 3);
+        scene.run(15);
+
         scene.expect(HISTORY_LOST, VerdictState.OK);
     }
 
