@@ -1,5 +1,6 @@
 package io.quorumwatch.watcher.lag;
 
+import static io.quorumwatch.catalogue.Condition.MEMBER_UNREADY;
 import static io.quorumwatch.catalogue.Condition.NO_SERVING_MEMBER;
 
 import io.quorumwatch.bus.Signal;
@@ -46,7 +47,7 @@ final class NoServingMember implements Rule {
                 || new Providers(view.state(), now).consensusWorks()
                 || service.reason() == Service.Reason.BOOTING
                 || service.reason() == Service.Reason.STALE
-                || view.count(member -> member.seen(now) && member.signals().isTrue(Signal.UNREADY)) > 0) {
+                || view.count(member -> member.seen(now) && explainsOutage(member, view)) > 0) {
             findings.reportFalse(NO_SERVING_MEMBER, null, Map::of);
             return;
         }
@@ -69,6 +70,12 @@ final class NoServingMember implements Rule {
         return view.state().leadersFall()
                 || view.count(member -> view.state().serving(member.name(), now).reason() == Serving.Reason.STALLED)
                         > 0;
+    }
+
+    /** Without {@code member-unready}, only an unready leader has a condition that pages in place of this one. */
+    private static boolean explainsOutage(MemberView member, ClusterView view) {
+        return member.signals().isTrue(Signal.UNREADY)
+                && (member.signals().isTrue(Signal.LEADS) || view.plan().timing(MEMBER_UNREADY) != null);
     }
 
     private static boolean hasOwnCondition(MemberView member, Serving serving) {
