@@ -45,6 +45,9 @@ final class EmptyQuorum {
 
         /** When it last served, another server had the data. */
         private boolean servedWithoutData;
+
+        /** It has responded ever since it last served, so nobody has replaced its data. */
+        private boolean keptRunning;
     }
 
     private final Map<String, Server> servers = new HashMap<>();
@@ -72,6 +75,7 @@ final class EmptyQuorum {
         }
         server.hasTheData = false;
         server.state = State.SERVES;
+        server.keptRunning = true;
         server.lastZxid = zxid;
         server.highestZxid = Math.max(server.highestZxid, zxid);
         if (leads && zxid < server.highestZxid) {
@@ -103,7 +107,9 @@ final class EmptyQuorum {
     }
 
     void doesNotServe(String name, boolean responds) {
-        server(name).state = responds ? State.RUNS : State.ABSENT;
+        Server server = server(name);
+        server.state = responds ? State.RUNS : State.ABSENT;
+        server.keptRunning &= responds;
     }
 
     /** Whether the leader lacks data that the ensemble had. */
@@ -114,6 +120,13 @@ final class EmptyQuorum {
     /** Whether the server could help to overwrite the data that another still has. That outlasts the loss of its quorum. */
     boolean servedWithoutData(String name) {
         return server(name).servedWithoutData && hasCopy();
+    }
+
+    /** Whether such a server waits for an election, which its newer epoch can win against the server with the data. */
+    boolean wouldWinWithoutData(String name) {
+        return servedWithoutData(name)
+                && server(name).keptRunning
+                && servers.values().stream().noneMatch(each -> each.state == State.SERVES);
     }
 
     private boolean hasCopy() {

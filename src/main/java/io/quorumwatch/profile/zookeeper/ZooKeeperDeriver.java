@@ -62,9 +62,10 @@ public final class ZooKeeperDeriver implements Deriver {
             staleLeaders.doesNotServe(name, false);
         }
         signals.set("lacks-data", leads && emptyQuorum.lacksData() ? 1 : 0);
-        signals.set("endangers-data", leads && emptyQuorum.excludesAbsentServer() ? 1 : 0);
+        boolean wouldWin = emptyQuorum.wouldWinWithoutData(name);
+        signals.set("endangers-data", (leads || wouldWin) && emptyQuorum.excludesAbsentServer() ? 1 : 0);
         // Its followers have the same data, and must stay stopped too.
-        signals.set("excludes-data", serves && emptyQuorum.excludesRunningServer() ? 1 : 0);
+        signals.set("excludes-data", wouldWin || (serves && emptyQuorum.excludesRunningServer()) ? 1 : 0);
         signals.set("served-without-data", emptyQuorum.servedWithoutData(name) ? 1 : 0);
         QuorumCertificate.addTo(signals, look);
         return new Derivation(Scope.ALL, signals.build(), null, null);

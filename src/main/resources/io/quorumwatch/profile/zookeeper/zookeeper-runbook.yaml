@@ -34,7 +34,7 @@ causes:
         action: {stop: member}
         then: {repair: configuration}
   empty-leader:
-    summary: Servers without the data have elected a leader, while another running server has the data.
+    summary: Servers without the data have elected a leader, while another server has the data.
     when: [empty-leader]
     explains: [zxid-regressed, member-down, member-booting, connectivity, leadership, progress]
     data-at-risk: true
@@ -77,8 +77,11 @@ causes:
 
 remedies:
   empty-leader.stopped:
-    brief: Copy the data of {member}, and do not start it as it is. The full procedure says how to continue.
-    step: ["Copy the data of {member}, and do not start it as it is.", *recover]
+    brief: Copy the data of {member}, and do not start it as it is. The full procedure says how to continue, also after a restore.
+    step:
+      - Copy the data of {member}, and do not start it as it is.
+      - If you restored it on purpose, start it without approval, and keep the old servers stopped.
+      - *recover
     action: {run: backup}
   split-brain.undecided:
     brief: The agent cannot tell which side has your data. Stop the clients that write, and keep the data of every server.

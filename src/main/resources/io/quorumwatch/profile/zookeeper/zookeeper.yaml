@@ -114,7 +114,7 @@ restart-advice:
       of: any
       protects-data: true
       message: >-
-        {member} leads without data that a stopped server has, and overwrites a server that joins. Copy the data of every server first. If you
+        {member} lacks data that a stopped server has, and as the leader overwrites a server that joins. Copy the data of every server first. If you
         restored on purpose, go on without approval. Otherwise stop the servers that lack the data, which needs no approval either.
     - signal: quorum-certificate-expired
       of: any
@@ -155,7 +155,7 @@ rules:
     for: {page: 10s, clear-after: 5s}
     blind-spot: none
     summary: "{member} serves a new ensemble without the data"
-    description: The leader's zxid has fallen, and a running server that last reported a higher one has not joined.
+    description: The leader's zxid has fallen, and a server that last reported a higher one runs without joining, or would lose the next election.
   zxid-regressed:
     concern: member
     value: lacks-data

@@ -169,6 +169,22 @@ class EmptyQuorumTest {
         assertThat(quorum.lacksData()).isTrue();
     }
 
+    @Test
+    void anEmptyServerWithoutAQuorumEndangersTheLastCopyUntilItStops() {
+        electAnEmptyLeader();
+        quorum.doesNotServe("b", true);
+        assertThat(quorum.wouldWinWithoutData("b")).as("beside a leader").isFalse();
+
+        quorum.doesNotServe("a", false);
+        assertThat(quorum.wouldWinWithoutData("b")).isTrue();
+
+        quorum.doesNotServe("b", false);
+        quorum.doesNotServe("b", true);
+        assertThat(quorum.wouldWinWithoutData("b"))
+                .as("perhaps on its original data")
+                .isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource({"1, true", "3, false"})
     void aRestartedAgentComparesTheLeaderWithTheStoredZxid(long epoch, boolean lost) {
