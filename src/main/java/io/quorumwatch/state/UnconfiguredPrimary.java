@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Finds a primary that the configuration lacks, where an external store holds the leader lock.
  *
  * <p>A held lock and streaming replicas do not show whose they are: replicas also stream from a demoted primary, and while a promotion hangs.
- * Only a completed promotion begins a higher timeline. The primary is no voter, because it would then count as a member that may serve unseen.
+ * Only a completed promotion begins a higher timeline. A standby leader is never promoted, so there the lock's holder decides. The
+ * primary is no voter, because it would then count as a member that may serve unseen.
  */
 public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
 
@@ -19,6 +20,8 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
     private static final String HOLDER = "lock-holder";
 
     private static final String HOLDER_TIMELINE = "lock-holder-timeline";
+
+    private static final String STANDBY_CLUSTER = "standby-cluster";
 
     /** Whether the primary is known to be none of the configured members. One that does not respond can be ruled out only by its name. */
     public boolean isProven() {
@@ -43,7 +46,7 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
         return member.reachable(now)
                 && signals.isTrue(SignalNames.STREAMING)
                 && signals.isTrue(SignalNames.LOCKED)
-                && isOnNewTimeline(member)
+                && (isOnNewTimeline(member) || followsStandbyLeader(member))
                 && cluster.members().stream()
                         .filter(each -> each.reachable(now))
                         .map(ObservedMember::signals)
@@ -60,6 +63,15 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
         return Double.isNaN(former)
                 ? isOnListedTimeline(replica) && holder(replica) != null
                 : replica.signals().get(Signal.TERM) > former;
+    }
+
+    /** A node that does not respond, or has lost the store, may be the holder itself. Only the node list then rules that out. */
+    private boolean followsStandbyLeader(ObservedMember replica) {
+        return replica.signals().isTrue(STANDBY_CLUSTER)
+                && (holder(replica) != null
+                        || (allRespond()
+                                && cluster.members().stream()
+                                        .allMatch(each -> each.signals().isTrue(SignalNames.LOCKED))));
     }
 
     /** Patroni reports a node's own name from 3.2 on. Without those names, only the timeline shows that the list is recent enough. */

@@ -109,9 +109,10 @@ signals:
   holds-lock: [{request: lock, equals: 200}]
   primary: *primary
   # A node publishes its timeline up to loop_wait after its promotion.
-  lock-holder-timeline: [{request: cluster, query: "members[?role == 'leader'].timeline | [0]", by-one-member: true}]
+  lock-holder-timeline: [{request: cluster, query: "members[?role == 'leader' || role == 'standby_leader'].timeline | [0]", by-one-member: true}]
   listed-at: [{request: cluster, sent-at: true, by-one-member: true}]
   standby-leader: [{request: status, field: /role, equals: standby_leader}]
+  standby-cluster: [{request: config, query: "!!(standby_cluster.host || standby_cluster.port || standby_cluster.restore_command)", by-one-member: true}]
   loop-stuck: [{request: liveness, equals: 503}]
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
   # The setting matters without the DCS. A node then reports no lock, and its last response to /config may be outdated.
@@ -204,7 +205,7 @@ signals:
 identity: [{request: status, field: /patroni/name}]
 attributes:
   cluster: [{request: status, field: /database_system_identifier}]
-  lock-holder: [{request: cluster, query: "members[?role == 'leader'].name | [0]"}]
+  lock-holder: [{request: cluster, query: "members[?role == 'leader' || role == 'standby_leader'].name | [0]"}]
   # From Patroni 4.1.
   published-position: [{request: cluster, query: 'members[?name == "$status".patroni.name].lsn | [0]'}]
   timeline-forks: [{request: history, query: "join(',', [-6:].join(':', [to_string(@[0]), to_string(@[1])]))"}]

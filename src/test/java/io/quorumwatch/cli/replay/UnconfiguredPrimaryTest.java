@@ -240,6 +240,67 @@ class UnconfiguredPrimaryTest {
         assertThat(cluster.watch.clusterState().membership().votes()).isEqualTo(3);
     }
 
+    @Test
+    void aRecordedSwitchoverInAStandbyClusterWarnsAndNamesTheNode() {
+        Replayed replayed = Replayed.of("recordings/patroni/unconfigured-standby-leader");
+
+        assertThat(replayed.incidents()).noneMatch(each -> each.severity().pages());
+        assertThat(replayed.healthBetween(45, Replayed.END)).doesNotContain(HealthStatus.NOT_READY);
+        assertThat(replayed.incidentAt(Replayed.END).summary()).contains("is serving", "pg-3");
+        for (String node : List.of("pg-1", "pg-2")) {
+            assertThat(replayed.adviceAt(50, node).safe()).isFalse();
+            assertThat(replayed.adviceAt(Replayed.END, node).safe()).isFalse();
+        }
+    }
+
+    /** m0 was the standby leader, and now all three stream on the same timeline. */
+    private static SignalCluster afterStandbySwitchover() {
+        SignalCluster cluster = afterSwitchover();
+        cluster.members.forEach(member -> member.set("term", 1).set("standby-cluster", 1));
+        return cluster;
+    }
+
+    @Test
+    void aStandbyLeaderNeedsNoNewTimeline() {
+        SignalCluster cluster = afterStandbySwitchover();
+
+        assertThat(cluster.run(120)).allMatch(Service::serves);
+        assertThat(cluster.watch.firing()).singleElement().asString().contains("primary-unwatched");
+    }
+
+    @Test
+    void aStandbyLeaderThatDoesNotRespondMayStillHoldTheLock() {
+        SignalCluster cluster = afterStandbySwitchover();
+        cluster.member(0).stop();
+        cluster.run(120);
+
+        assertThat(cluster.watch.fired()).doesNotContain("primary-unwatched");
+    }
+
+    static Stream<Named<Consumer<SignalCluster>>> standbyOutages() {
+        return Stream.of(
+                Named.of("the lock is free", each("locked", 0)),
+                Named.of("no replica streams", each("streaming", 0)),
+                Named.of(
+                        "a configured node holds the lock",
+                        cluster -> cluster.member(1).set("holds-lock", 1)),
+                Named.of(
+                        "the holder has lost the DCS",
+                        cluster -> cluster.member(0).set("locked", 0)),
+                Named.of("the promotion of the cluster hangs", each("standby-cluster", 0)));
+    }
+
+    @ParameterizedTest
+    @MethodSource("standbyOutages")
+    void withoutAllOfItsEvidenceAStandbyClusterIsDown(Consumer<SignalCluster> fault) {
+        SignalCluster cluster = afterStandbySwitchover();
+        fault.accept(cluster);
+        cluster.run(15);
+
+        assertThat(cluster.run(90)).allMatch(Service::fails);
+        assertThat(cluster.hasPaged()).isTrue();
+    }
+
     static Stream<Named<Consumer<SignalCluster>>> outages() {
         return Stream.of(
                 Named.of("replicas stream from a demoted primary", each("term", 1)),
