@@ -23,6 +23,9 @@ public final class SignalNames {
     /** Some member holds the leader lock in the external store. */
     public static final String LOCKED = "locked";
 
+    /** The cluster replicates from another, so a change of its leader begins no term. */
+    public static final String STANDBY_CLUSTER = "standby-cluster";
+
     /** The member itself holds that lock. */
     public static final String HOLDS_LOCK = "holds-lock";
 

@@ -21,8 +21,6 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
 
     private static final String HOLDER_TIMELINE = "lock-holder-timeline";
 
-    private static final String STANDBY_CLUSTER = "standby-cluster";
-
     /** Whether the primary is known to be none of the configured members. One that does not respond can be ruled out only by its name. */
     public boolean isProven() {
         List<ObservedMember> replicas = replicas();
@@ -67,7 +65,7 @@ public record UnconfiguredPrimary(ClusterState cluster, Instant now) {
 
     /** A node that does not respond, or has lost the store, may be the holder itself. Only the node list then rules that out. */
     private boolean followsStandbyLeader(ObservedMember replica) {
-        return replica.signals().isTrue(STANDBY_CLUSTER)
+        return replica.signals().isTrue(SignalNames.STANDBY_CLUSTER)
                 && (holder(replica) != null
                         || (allRespond()
                                 && cluster.members().stream()

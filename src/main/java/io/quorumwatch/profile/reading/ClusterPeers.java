@@ -243,7 +243,15 @@ final class ClusterPeers {
         return lastLeader != null
                 && lastLeader.failingSince == null
                 && lastLeader.signals.isFalse(Signal.LEADS)
-                && signals.get(Signal.TERM) <= lastTerm;
+                && signals.get(Signal.TERM) <= lastTerm
+                && !passedStandbyLock(lastLeader.signals);
+    }
+
+    /** A standby leader begins no term. It has an unwatched successor once it sees a lock that no member holds. */
+    private boolean passedStandbyLock(Signals formerLeader) {
+        return formerLeader.isTrue(SignalNames.STANDBY_CLUSTER)
+                && formerLeader.isTrue(SignalNames.LOCKED)
+                && members.values().stream().noneMatch(each -> each.signals.isTrue(SignalNames.HOLDS_LOCK));
     }
 
     private @Nullable Map<String, Boolean> links(String name, Follower member, Signals.Builder signals, Instant now) {

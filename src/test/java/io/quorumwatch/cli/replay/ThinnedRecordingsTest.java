@@ -47,6 +47,7 @@ class ThinnedRecordingsTest {
             "etcd/leader-pause",
             "etcd/three-rolling-restarts",
             "patroni/disks-full",
+            "patroni/unconfigured-standby-leader",
             "vault/full-disk",
             "vault/killed-leader");
 
