@@ -59,8 +59,11 @@ final class HistoryLost implements Rule {
     /** What {@link #leaderIndex} was before it fell. Members that return later lack the same, and do not prolong the report. */
     private @Nullable FormerIndex lost;
 
-    /** The cluster's {@link StoredPosition}, until a leader has reached it; otherwise 0. */
+    /** The cluster's {@link StoredPosition}, until a leader has reached it or its loss has been reported; otherwise 0. */
     private long storedPosition;
+
+    /** When that report ends. Null until a leader has been seen. */
+    private @Nullable Instant storedUntil;
 
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
@@ -143,12 +146,16 @@ final class HistoryLost implements Rule {
                 .map(signal -> reading.signals().get(signal))
                 .orElse(Double.NaN);
         double required = committed(member, view) + storedPosition - position;
-        if (position >= storedPosition && Claim.of(reading.signals()).leads()) {
+        Instant until =
+                Objects.requireNonNullElse(storedUntil, reading.answeredAt().plus(REPORTED_FOR));
+        boolean leads = Claim.of(reading.signals()).leads();
+        if (leads) {
+            storedUntil = until;
+        }
+        if ((leads && position >= storedPosition) || reading.answeredAt().isAfter(until)) {
             storedPosition = 0;
         } else if (position < storedPosition / 2.0 && required > 0 && !last.containsKey(member.name())) {
-            former.putIfAbsent(
-                    member.name(),
-                    new FormerIndex(required, reading.answeredAt().plus(REPORTED_FOR), false));
+            former.putIfAbsent(member.name(), new FormerIndex(required, until, false));
         }
     }
 

@@ -173,6 +173,25 @@ class HistoryLostTest {
     }
 
     @Test
+    void membersThatAreFirstSeenAfterThatReportDoNotRenewIt() {
+        scene.useRulesOf("etcd");
+        scene.agentRestartsWithPosition(40_000);
+        scene.all(actor -> actor.says(Signal.REVISION, 1));
+        scene.actor(2).fails(ScrapeFailure.REFUSED);
+        scene.actor(3).fails(ScrapeFailure.REFUSED);
+        comeBackWith(8, 1);
+        scene.run(16 * 60);
+
+        scene.all(Scene.Actor::answers);
+        scene.all(actor -> actor.commitIndex(5000));
+        scene.actor(1).follows();
+        scene.actor(2).leads();
+        scene.run(30);
+
+        scene.expect(HISTORY_LOST, VerdictState.OK);
+    }
+
+    @Test
     void aLossWhileTheAgentWasDownEndsOnTheOriginalData() {
         aRestartedAgentComparesWithTheStoredRevision(1, 8, VerdictState.FIRING);
 
