@@ -13,6 +13,8 @@ import java.util.OptionalLong;
 /**
  * The position that a cluster had before the agent started, in the unit of its recovery plans. Rules and derivers receive it with the other
  * restored state, as a verdict that is not true. That verdict is never published or stored.
+ *
+ * @hidden
  */
 public final class StoredPosition {
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.AgentProcess;
 import io.quorumwatch.testing.process.BusSubscriber;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.EtcdWriter;
@@ -61,7 +62,7 @@ class EmptiedEtcdIT {
                 agent.eventually(
                         "it serves",
                         view -> assertThat(view.get("/health/kv").status()).isEqualTo(200));
-                agent.stop();
+                assertThat(agent.stop()).isEqualTo(AgentProcess.TERMINATED);
             }
 
             etcd.kill(0);

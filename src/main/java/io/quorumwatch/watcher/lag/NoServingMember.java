@@ -75,7 +75,7 @@ final class NoServingMember implements Rule {
     /** Without {@code member-unready}, only an unready leader has a condition that pages in place of this one. */
     private static boolean explainsOutage(MemberView member, ClusterView view) {
         return member.signals().isTrue(Signal.UNREADY)
-                && (member.signals().isTrue(Signal.LEADS) || view.plan().timing(MEMBER_UNREADY) != null);
+                && (member.claim().leads() || view.plan().timing(MEMBER_UNREADY) != null);
     }
 
     private static boolean hasOwnCondition(MemberView member, Serving serving) {

@@ -16,14 +16,14 @@ class StaleLeadersTest {
     void stopAFollower() {
         leaders.serves("a", true);
         leaders.serves("b", true);
-        leaders.leads("c", 100, 2);
+        leadsWithAllData("c", 100, 2);
         leaders.doesNotServe("a", true);
-        leaders.leads("c", 110, 1);
+        leadsWithAllData("c", 110, 1);
     }
 
     @Test
     void aServerThatMissedWritesAndLeadsAfterAnOutageIsStale() {
-        leaders.leads("c", 5000, 1);
+        leadsWithAllData("c", 5000, 1);
         stopAll(true);
         leaders.doesNotServe("a", false);
         leaders.serves("b", true);
@@ -41,7 +41,7 @@ class StaleLeadersTest {
 
     @Test
     void aServerCanCatchUpAndBeElectedBetweenTwoScrapes() {
-        leaders.leads("c", 5000, 1);
+        leadsWithAllData("c", 5000, 1);
         leaders.doesNotServe("c", true);
         leaders.doesNotServe("b", false);
         leaders.doesNotServe("a", false);
@@ -51,7 +51,7 @@ class StaleLeadersTest {
 
     @Test
     void aServerCanCatchUpWhileTheAgentSeesNothing() {
-        leaders.leads("c", 5000, 1);
+        leadsWithAllData("c", 5000, 1);
         stopAll(false);
 
         assertThat(leaders.leads("a", NEXT_EPOCH, 1)).isFalse();
@@ -59,20 +59,24 @@ class StaleLeadersTest {
 
     @Test
     void aServerCanCatchUpWithAnotherLeaderAfterTheOutage() {
-        leaders.leads("c", 5000, 1);
+        leadsWithAllData("c", 5000, 1);
         stopAll(true);
-        leaders.leads("b", NEXT_EPOCH, 1);
+        leadsWithAllData("b", NEXT_EPOCH, 1);
 
         assertThat(leaders.leads("a", 2 * NEXT_EPOCH, 1)).isFalse();
     }
 
     @Test
     void aFollowerThatOnlyTheAgentCannotReachMissesNothing() {
-        leaders.leads("c", 4000, 2);
-        leaders.leads("c", 5000, 2);
+        leadsWithAllData("c", 4000, 2);
+        leadsWithAllData("c", 5000, 2);
         stopAll(true);
 
         assertThat(leaders.leads("a", NEXT_EPOCH, 1)).isFalse();
+    }
+
+    private void leadsWithAllData(String name, long zxid, int syncedFollowers) {
+        assertThat(leaders.leads(name, zxid, syncedFollowers)).isFalse();
     }
 
     private void stopAll(boolean refused) {
