@@ -19,15 +19,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * True for a former leader that does not respond while another member leads. Where no majority fences a leader, it may go on accepting
  * writes until it is seen to have stepped down.
  *
  * <p>A refused connection means that it has stopped, which only warns, unless followers kept hearing it: then only the process that the agent
- * scrapes has stopped, and nothing is left to demote the server. A leader that has stopped and released its lease is no risk. One
- * whose shutdown outlasts its lease only warns.
+ * scrapes has stopped, and nothing is left to demote the server. A leader that has stopped and released its lease is no risk.
  */
 final class SplitBrainRisk implements Rule {
 
@@ -40,16 +38,13 @@ final class SplitBrainRisk implements Rule {
     /** The members that have refused a client check since they last responded. */
     private final Set<String> refusedClients = new HashSet<>();
 
-    /** The members that were seen to shut down, and have neither responded nor passed a client check since. */
-    private final Set<String> shuttingDown = new HashSet<>();
-
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
         if (view.plan().timing(Condition.SPLIT_BRAIN_RISK) == null) {
             return;
         }
         List<String> leaders = view.picture(now).leadership().leaders();
-        for (Set<String> names : List.of(atRisk, refusedClients, shuttingDown, stops.keySet())) {
+        for (Set<String> names : List.of(atRisk, refusedClients, stops.keySet())) {
             names.removeIf(name -> {
                 MemberView member = view.member(name);
                 return member == null || member.observed().up();
@@ -63,8 +58,7 @@ final class SplitBrainRisk implements Rule {
                         Condition.SPLIT_BRAIN_RISK, member.name(), UnknownReason.NOT_LOOKED_YET, Map::of);
             } else if (atRisk.contains(member.name())) {
                 Stop stop = stops.get(member.name());
-                boolean mayWrite = (stop == null || stop == Stop.STILL_HEARD) && !shuttingDown.contains(member.name());
-                Severity atMost = mayWrite ? Severity.CRITICAL : Severity.WARNING;
+                Severity atMost = stop == null || stop == Stop.STILL_HEARD ? Severity.CRITICAL : Severity.WARNING;
                 findings.reportTrue(
                         Condition.SPLIT_BRAIN_RISK, member.name(), now, atMost, () -> Map.of(Figures.LEADERS, leaders));
             } else {
@@ -93,53 +87,26 @@ final class SplitBrainRisk implements Rule {
                 atRisk.add(member.name());
             }
         } else if (!atRisk.contains(member.name())) {
-            if (!stops.containsKey(member.name()) && showsShutdown(now, view, member.observed())) {
-                shuttingDown.add(member.name());
-            }
             stops.replace(member.name(), Stop.PORT_CLOSED, whatFollowersShow(now, view, failingSince));
         }
     }
 
     /** A host can go down so soon after the server has stopped that only a client check finds the port closed. */
     private void observeClientPort(ObservedMember member) {
-        ClientCheck check = checkSinceLastScrape(member);
-        if (check == null) {
-            return;
-        }
-        if (check.fault() == ClientCheck.Fault.REFUSED) {
-            refusedClients.add(member.name());
-            stops.putIfAbsent(member.name(), Stop.PORT_CLOSED);
-        } else if (check.passed()) {
-            shuttingDown.remove(member.name());
-            if (refusedClients.contains(member.name()) && !member.stopped()) {
+        MemberReading last = member.lastSuccess();
+        for (ClientCheck check : member.checks()) {
+            if (check.kind() != ClientCheck.Kind.CONNECT
+                    || last == null
+                    || !check.at().isAfter(last.answeredAt())) {
+                continue;
+            }
+            if (check.fault() == ClientCheck.Fault.REFUSED) {
+                refusedClients.add(member.name());
+                stops.putIfAbsent(member.name(), Stop.PORT_CLOSED);
+            } else if (check.passed() && refusedClients.contains(member.name()) && !member.stopped()) {
                 stops.remove(member.name());
             }
         }
-    }
-
-    /**
-     * Whether the server itself says that it cannot serve. Followers would not hear one that recovers from a crash, and would advance if its
-     * open sessions still wrote.
-     */
-    private static boolean showsShutdown(Instant now, ClusterView view, ObservedMember member) {
-        ClientCheck check = checkSinceLastScrape(member);
-        return check != null
-                && check.fault() == ClientCheck.Fault.UNAVAILABLE
-                && view.picture(now).leadership().has(Leadership.Sign.HEARD)
-                && view.count(follower -> follower.observed().advanced()) == 0;
-    }
-
-    /** The latest connect check, if it began after the last successful scrape. */
-    private static @Nullable ClientCheck checkSinceLastScrape(ObservedMember member) {
-        MemberReading last = member.lastSuccess();
-        for (ClientCheck check : member.checks()) {
-            if (check.kind() == ClientCheck.Kind.CONNECT
-                    && last != null
-                    && check.at().isAfter(last.answeredAt())) {
-                return check;
-            }
-        }
-        return null;
     }
 
     /** Later than the end of an orderly shutdown, and earlier than the end of the leader's lease. */

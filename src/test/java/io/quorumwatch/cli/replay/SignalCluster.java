@@ -1,6 +1,5 @@
 package io.quorumwatch.cli.replay;
 
-import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
@@ -29,7 +28,6 @@ final class SignalCluster {
         final Map<String, Double> signals = new HashMap<>();
         final Map<String, Boolean> links = new HashMap<>();
         MemberStatus status = MemberStatus.NONE;
-        List<ClientCheck> checksWhileDown = List.of();
         ScrapeFailure failure;
         private boolean restarted;
 
@@ -56,8 +54,7 @@ final class SignalCluster {
 
         private MemberReading reading(String role, Instant at) {
             if (failure != null) {
-                return MemberReading.failed("c", name, role, at, at, failure, false)
-                        .with(Signals.NONE, MemberStatus.NONE.withChecks(checksWhileDown));
+                return MemberReading.failed("c", name, role, at, at, failure, false);
             }
             Signals.Builder values = new Signals.Builder();
             signals.forEach(values::set);

@@ -69,7 +69,6 @@ class ThinnedRecordingsTest {
             entry("netsy/storage-slow-then-down", pagesAt(240, "the rule for slow writes has a window of 12 s")),
             entry("netsy/primary-killed", pagesAt(163, "a failover pages")),
             entry("patroni/clean-reboot", pagesAt(23, "the orderly stop of the primary falls between scrapes")),
-            entry("patroni/long-shutdown-checkpoint", pagesAt(61, "only one round of scrapes sees the shutdown")),
             entry("patroni/remote-apply-blocked", pagesAt(107, "a further scrape must prove that replay has stopped")),
             entry("patroni/stalled-disk-follower", pagesAt(57, "failing writes page where the default returns 503")),
             entry(
