@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
@@ -50,8 +51,34 @@ class EmptyLeaderAdviceTest {
         assertThat(run.adviceAt(Replayed.END, "m1").reason()).isNotEqualTo(RestartAdvice.Reason.DATA_AT_RISK);
     }
 
+    @Test
+    void noStepStartsTheLastCopyWhileAnEmptyServerRuns(@TempDir Path directory) throws IOException {
+        Replayed run = continueWith(
+                directory,
+                (recorded, member, second) -> member.equals("m1") ? withoutQuorum(recorded, member) : refused(member));
+
+        assertThat(IntStream.range(56, 120)).allSatisfy(second -> {
+            assertThat(run.incidentAt(second).situations())
+                    .noneMatch(each -> each.next().matches("(?s)Start .*m3.*"));
+            assertThat(run.adviceAt(second, "m3").safe()).isFalse();
+        });
+    }
+
     /** All servers stop at 55 s. From 90 s on, they respond as they did before the loss. */
     private static Replayed stopAllAndRestore(Path directory) throws IOException {
+        return continueWith(
+                directory,
+                (recorded, member, second) -> second < 90
+                        ? refused(member)
+                        : restored(recorded, member, recorded.get(0).getLong("at") + 26_000));
+    }
+
+    private interface Scrapes {
+        JsonObject of(List<JsonObject> recorded, String member, int second);
+    }
+
+    /** Replaces the recording from 55 s on. */
+    private static Replayed continueWith(Path directory, Scrapes scrapes) throws IOException {
         for (String name : List.of("quorumwatch.yaml", "recording.json")) {
             Files.copy(RECORDING.resolve(name), directory.resolve(name));
         }
@@ -69,9 +96,7 @@ class EmptyLeaderAdviceTest {
                 .forEach(row -> lines.append(row.encode()).append('\n'));
         for (int second = 55; second < 230; second++) {
             for (String member : List.of("m1", "m2", "m3")) {
-                JsonObject row = second < 90
-                        ? JsonObject.of("member", member, "took", 2, "error", "refused")
-                        : restored(recorded, member, start + 26_000);
+                JsonObject row = scrapes.of(recorded, member, second);
                 lines.append(at(row, start + second * 1000L).encode()).append('\n');
             }
         }
@@ -79,6 +104,22 @@ class EmptyLeaderAdviceTest {
             out.write(lines.toString().getBytes(StandardCharsets.UTF_8));
         }
         return Replayed.of(directory);
+    }
+
+    private static JsonObject refused(String member) {
+        return JsonObject.of("member", member, "took", 2, "error", "refused");
+    }
+
+    private static JsonObject withoutQuorum(List<JsonObject> recorded, String member) {
+        return recorded.stream()
+                .filter(row -> row.containsKey("responses")
+                        && !row.containsKey("checks")
+                        && !row.containsKey("error")
+                        && !row.encode().contains("server_stats"))
+                .findFirst()
+                .orElseThrow()
+                .copy()
+                .put("member", member);
     }
 
     /** The member's last scrape before the loss, in the new epoch that an election begins. */

@@ -150,7 +150,11 @@ final class EmptyQuorum {
                 .flatMap(verdict -> Stream.ofNullable(verdict.subject()))
                 .toList();
         if (!empty.isEmpty()) {
-            servers.forEach((name, server) -> server.hasTheData = !empty.contains(name));
+            servers.forEach((name, server) -> {
+                server.hasTheData = !empty.contains(name);
+                server.servedWithoutData = !server.hasTheData;
+                server.keptRunning = !server.hasTheData;
+            });
             return;
         }
         active.forEach(verdict -> StoredPosition.of(verdict)

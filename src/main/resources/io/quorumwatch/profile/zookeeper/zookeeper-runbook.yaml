@@ -126,13 +126,17 @@ remedies:
       step: Do not restart any server, because that does not reconnect them.
       action: {inspect: [network, disk], of: voters}
   member-stopped:
+    # Also without a quorum, because a start can erase the last copy.
+    - if: [zxid-regressed]
+      step: &leave-stopped Copy the data of {member}, and leave it stopped while `quorumwatch safe-to-restart {cluster} {member}` refuses it.
+      action: {run: backup}
+    - if: [empty-leader]
+      step: *leave-stopped
+      action: {run: backup}
     - if: [detail.needed]
       brief: Start {detail.needed_with_hosts}.
       step: Start {detail.needed} to restore quorum. {start}.
       action: {start: needed}
-    - if: [zxid-regressed]
-      step: Copy the data of {member}, and leave it stopped while `quorumwatch safe-to-restart {cluster} {member}` refuses it.
-      action: {run: backup}
     - if: [detail.voter=false]
       brief: Start {member} on {host}, unless `zkCli.sh config` no longer lists it.
       step: >-

@@ -108,20 +108,7 @@ class EmptyQuorumTest {
 
     @Test
     void aRestartedAgentDoesNotTakeAnotherEmptyLeaderForTheData() {
-        EmptyQuorum resumed = new EmptyQuorum();
-        resumed.setMembers(List.of("a", "b", "c"));
-        resumed.resume(List.of(new Verdict(
-                "zk",
-                Concern.MEMBER,
-                "zxid-regressed",
-                "a",
-                VerdictState.FIRING,
-                VerdictState.OK,
-                Severity.WARNING,
-                Instant.EPOCH,
-                Instant.EPOCH,
-                "regressed",
-                Map.of())));
+        EmptyQuorum resumed = resumedWithEmptyLeader();
 
         resumed.serves("b", 2 * EPOCH, true, NOW);
         assertThat(resumed.lacksData()).isTrue();
@@ -195,6 +182,34 @@ class EmptyQuorumTest {
         resumed.serves("a", epoch * EPOCH, true, NOW);
 
         assertThat(resumed.excludesAbsentServer()).isEqualTo(lost);
+    }
+
+    @Test
+    void aRestartedAgentStillKnowsTheEmptyServerThatLacksAQuorum() {
+        EmptyQuorum resumed = resumedWithEmptyLeader();
+
+        resumed.doesNotServe("a", true);
+
+        assertThat(resumed.wouldWinWithoutData("a")).isTrue();
+    }
+
+    /** An earlier agent had found that a leads without the data. */
+    private static EmptyQuorum resumedWithEmptyLeader() {
+        EmptyQuorum resumed = new EmptyQuorum();
+        resumed.setMembers(List.of("a", "b", "c"));
+        resumed.resume(List.of(new Verdict(
+                "zk",
+                Concern.MEMBER,
+                "zxid-regressed",
+                "a",
+                VerdictState.FIRING,
+                VerdictState.OK,
+                Severity.WARNING,
+                Instant.EPOCH,
+                Instant.EPOCH,
+                "regressed",
+                Map.of())));
+        return resumed;
     }
 
     private void electAnEmptyLeader() {
