@@ -8,29 +8,22 @@ import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;
+import io.vertx.core.net.ProxyOptions;
 import io.vertx.core.net.SocketAddress;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
-import java.util.function.BiFunction;
+import java.util.Objects;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /** Creates requests with an endpoint's credentials, TLS settings, headers and proxy. Redirects are never followed. */
-public record Requests(HttpClientAgent client, AccessFiles files) {
+public record Requests(HttpClientAgent client, AccessFiles files, Dialer dialer) {
 
     /** Returns an unsent request on a new connection, which the caller must close. */
     public Future<HttpClientRequest> open(Endpoint endpoint, RequestOptions defaults) {
-        return open(endpoint, defaults, this::connect);
-    }
-
-    /** The same, on the connection that {@code connector} opens with the prepared options. */
-    public Future<HttpClientRequest> open(
-            Endpoint endpoint,
-            RequestOptions defaults,
-            BiFunction<Endpoint, RequestOptions, Future<HttpClientConnection>> connector) {
         return prepare(endpoint, defaults)
-                .compose(options -> connector.apply(endpoint, options).compose(connection -> {
+                .compose(options -> connect(endpoint, options).compose(connection -> {
                     // Connection errors also fail the response, which is where the caller handles them.
                     connection.exceptionHandler(ignored -> {});
                     return connection
@@ -54,7 +47,40 @@ public record Requests(HttpClientAgent client, AccessFiles files) {
                         : Future.succeededFuture(options));
     }
 
+    /** Races the addresses of the server, or of its proxy. Only the address changes, so TLS and {@code Host} keep the name. */
     public Future<HttpClientConnection> connect(Endpoint endpoint, RequestOptions prepared) {
+        ProxyOptions tunnel = prepared.getProxyOptions();
+        return dialer.race(
+                tunnel == null
+                        ? (SocketAddress) prepared.getServer()
+                        : SocketAddress.inetSocketAddress(tunnel.getPort(), tunnel.getHost()),
+                address -> connectOnce(
+                        endpoint,
+                        tunnel == null
+                                ? new RequestOptions(prepared).setServer(address)
+                                : new RequestOptions(prepared)
+                                        .setProxyOptions(new ProxyOptions(tunnel)
+                                                .setHost(Objects.requireNonNullElse(
+                                                        address.hostAddress(), address.host())))),
+                HttpClientConnection::close);
+    }
+
+    /** Tries a member's addresses in turn. A proxy resolves the member's name itself. */
+    public Future<HttpClientConnection> connectInTurn(Endpoint endpoint, RequestOptions prepared) {
+        return endpoint.access().client().proxy() == null
+                ? dialer.inTurn(
+                        (SocketAddress) prepared.getServer(),
+                        address -> connectOnce(endpoint, new RequestOptions(prepared).setServer(address)),
+                        HttpClientConnection::close)
+                : connectOnce(endpoint, prepared);
+    }
+
+    /** Whether {@link #connectInTurn} is waiting for the address of this host. */
+    public boolean isResolving(String host) {
+        return dialer.isResolving(host);
+    }
+
+    private Future<HttpClientConnection> connectOnce(Endpoint endpoint, RequestOptions prepared) {
         return client.connect(prepared).recover(failure -> Future.failedFuture(namingProxy(endpoint, failure)));
     }
 

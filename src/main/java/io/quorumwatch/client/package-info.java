@@ -1,4 +1,4 @@
-/** Applies the shared HTTP client settings to requests for members, journal gateways and notification receivers. */
+/** Connects to members, journal gateways and notification receivers with the shared client settings, and reads their responses. */
 @NullMarked
 package io.quorumwatch.client;
 

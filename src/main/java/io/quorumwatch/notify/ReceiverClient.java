@@ -1,9 +1,9 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.Dialer;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
-import io.quorumwatch.client.HostAddresses;
 import io.quorumwatch.client.Requests;
 import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.HeartbeatConfig;
@@ -20,15 +20,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.net.ProxyOptions;
-import io.vertx.core.net.SocketAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -53,7 +50,6 @@ final class ReceiverClient implements Transport, AutoCloseable {
     private final Vertx vertx;
     private final AccessFiles files;
     private final Requests requests;
-    private final HostAddresses addresses;
     private final TlsPortGuard tlsPorts;
     private final SmtpClient smtp;
     private final AgentClock clock;
@@ -67,9 +63,8 @@ final class ReceiverClient implements Transport, AutoCloseable {
         files = new AccessFiles(vertx.fileSystem(), TIMEOUT);
         HttpClientOptions options =
                 new HttpClientOptions().setKeepAlive(false).setConnectTimeout((int) TIMEOUT.toMillis());
-        requests = new Requests(vertx.createHttpClient(options), files);
-        addresses = new HostAddresses(vertx);
-        tlsPorts = new TlsPortGuard(vertx, requests, TIMEOUT, this::connect);
+        requests = new Requests(vertx.createHttpClient(options), files, new Dialer(vertx, TIMEOUT));
+        tlsPorts = new TlsPortGuard(vertx, requests, TIMEOUT, requests::connect);
         smtp = new SmtpClient(vertx, files, spares, SmtpClient.TIMEOUT, clock);
     }
 
@@ -207,7 +202,7 @@ final class ReceiverClient implements Transport, AutoCloseable {
                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                 .putHeader(HttpHeaders.USER_AGENT, "quorumwatch");
         long deadline = clock.nanos() + TIMEOUT.toNanos();
-        Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options, this::connect))
+        Future<HttpClientRequest> opened = spares.lendTo(() -> requests.open(endpoint, options))
                 .onSuccess(request -> tlsPorts.observe(endpoint, request));
         // A connection that opens after the timeout is closed unused: a late request could overtake a newer one.
         return within(TIMEOUT, opened)
@@ -218,24 +213,6 @@ final class ReceiverClient implements Transport, AutoCloseable {
                     }
                 }))
                 .recover(failure -> Future.failedFuture(deliveryFailure(destination, failure, opened.succeeded())));
-    }
-
-    /** Only the address changes, so TLS and {@code Host} keep the name. A proxy resolves the receiver's name by itself. */
-    private Future<HttpClientConnection> connect(Endpoint endpoint, RequestOptions options) {
-        ProxyOptions tunnel = options.getProxyOptions();
-        SocketAddress server = (SocketAddress) options.getServer();
-        return addresses.firstToOpen(
-                tunnel == null ? server.host() : tunnel.getHost(),
-                requests.connect(endpoint, options),
-                address -> requests.connect(
-                        endpoint,
-                        tunnel == null
-                                ? new RequestOptions(options)
-                                        .setServer(SocketAddress.inetSocketAddress(
-                                                server.port(), address.getHostAddress()))
-                                : new RequestOptions(options)
-                                        .setProxyOptions(new ProxyOptions(tunnel).setHost(address.getHostAddress()))),
-                HttpClientConnection::close);
     }
 
     private static Throwable deliveryFailure(Destination destination, Throwable failure, boolean connected) {

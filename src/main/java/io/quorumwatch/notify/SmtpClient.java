@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.client.AccessFiles;
-import io.quorumwatch.client.HostAddresses;
+import io.quorumwatch.client.Dialer;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.TlsMode;
 import io.quorumwatch.internal.BoundedMailClient;
@@ -22,9 +22,6 @@ import io.vertx.ext.mail.LoginOption;
 import io.vertx.ext.mail.MailConfig;
 import io.vertx.ext.mail.MailMessage;
 import io.vertx.ext.mail.StartTLSOptions;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -47,7 +44,7 @@ final class SmtpClient {
     private final SpareDescriptors spares;
     private final Duration timeout;
     private final NetClient probes;
-    private final HostAddresses addresses;
+    private final Dialer dialer;
     private final AgentClock clock;
     private final Map<String, MailQueue> queues = new HashMap<>();
     private final Map<String, Future<Void>> runningProbes = new HashMap<>();
@@ -59,7 +56,7 @@ final class SmtpClient {
         this.spares = spares;
         this.timeout = timeout;
         probes = vertx.createNetClient();
-        addresses = new HostAddresses(vertx);
+        dialer = new Dialer(vertx, timeout);
     }
 
     /** Sends a mail that {@code EmailIntegration} has rendered. */
@@ -90,21 +87,7 @@ final class SmtpClient {
     }
 
     private Future<NetSocket> connect(NetClient client, int port, String host) {
-        return addresses.firstToOpen(
-                host,
-                client.connect(port, host),
-                address -> client.connect(named(host, address, port)),
-                NetSocket::close);
-    }
-
-    /** TLS verifies the name that the address carries. */
-    private static SocketAddress named(String host, InetAddress address, int port) {
-        try {
-            return SocketAddress.inetSocketAddress(
-                    new InetSocketAddress(InetAddress.getByAddress(host, address.getAddress()), port));
-        } catch (UnknownHostException impossible) {
-            throw new IllegalStateException("an address has an invalid length", impossible);
-        }
+        return dialer.race(SocketAddress.inetSocketAddress(port, host), client::connect, NetSocket::close);
     }
 
     /** Identifies all that decides whether the server admits the agent. */
@@ -135,11 +118,10 @@ final class SmtpClient {
                 .setSsl(email.tlsMode() == TlsMode.IMPLICIT)
                 .setTimeout((int) timeout.toMillis());
         return tls(destination)
-                .compose(tls -> spares.lendTo(() -> addresses.firstToOpen(
-                        email.host(),
-                        probes.connect(options.setSslOptions(tls)),
-                        address -> probes.connect(new ConnectOptions(options)
-                                .setRemoteAddress(named(email.host(), address, email.port()))),
+                .compose(tls -> spares.lendTo(() -> dialer.race(
+                        SocketAddress.inetSocketAddress(email.port(), email.host()),
+                        address -> probes.connect(
+                                new ConnectOptions(options).setSslOptions(tls).setRemoteAddress(address)),
                         NetSocket::close)))
                 .compose(socket -> greeting(socket).andThen(greeted -> {
                     var unused = socket.write("QUIT\r\n")

@@ -14,6 +14,7 @@ import io.vertx.core.net.SocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -51,11 +52,6 @@ record CheckRun(
         return shared.files().tls(endpoint.access());
     }
 
-    /** Shorter than the deadline, which distinguishes a filtered port from a server that hangs. */
-    int connectTimeoutMillis() {
-        return (int) timeout().toMillis() - 500;
-    }
-
     /** For a TCP connection. */
     Future<ConnectOptions> connectOptions() {
         return shared.files()
@@ -65,7 +61,18 @@ record CheckRun(
                         .setHost(endpoint.verifiedName())
                         .setPort(endpoint.port())
                         .setProxyOptions(proxy)
-                        .setTimeout(connectTimeoutMillis()));
+                        .setTimeout((int) Checker.CONNECT_TIMEOUT.toMillis()));
+    }
+
+    /** Races the addresses of the options' server. A proxy resolves the member's name itself. */
+    <C> Future<C> connect(ConnectOptions to, Function<ConnectOptions, Future<C>> open, Function<C, Future<?>> close) {
+        return to.getProxyOptions() == null
+                ? shared.dialer()
+                        .race(
+                                to.getRemoteAddress(),
+                                address -> open.apply(new ConnectOptions(to).setRemoteAddress(address)),
+                                close)
+                : open.apply(to);
     }
 
     /** Call for every new connection, with its session if it uses TLS. */

@@ -12,6 +12,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.Dialer;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.client.OwnCertificates;
@@ -44,6 +45,9 @@ public final class Checker {
     /** A client's usual timeout. */
     public static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+    /** Shorter than the deadline, which distinguishes a filtered port from a server that hangs. */
+    public static final Duration CONNECT_TIMEOUT = TIMEOUT.minusMillis(500);
+
     /** Servers log each denied request. After a pass, the delay doubles from {@link Runner#RETRY_DELAY} up to this. */
     private static final Duration DENIED_DELAY = Duration.ofSeconds(30);
 
@@ -54,6 +58,7 @@ public final class Checker {
     /**
      * What the checks of one cluster share.
      *
+     * @param dialer for the checks that have a client of their own
      * @param isResolving whether {@code connect} is waiting for the address of this host; after a failure, it bypasses the DNS cache
      */
     public record Shared(
@@ -61,6 +66,7 @@ public final class Checker {
             Runner.Settings runs,
             ClusterConfig cluster,
             AccessFiles files,
+            Dialer dialer,
             OwnCertificates ownCertificates,
             Function<Endpoint, Future<HttpSession.Connection>> connect,
             Predicate<String> isResolving) {}

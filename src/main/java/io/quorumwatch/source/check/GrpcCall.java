@@ -42,6 +42,7 @@ public record GrpcCall(
         return new HttpClientOptions()
                 .setProtocolVersion(HttpVersion.HTTP_2)
                 .setUseAlpn(true)
+                .setConnectTimeout((int) Checker.CONNECT_TIMEOUT.toMillis())
                 .setIdleTimeout(IDLE_SECONDS)
                 .setHttp2ClearTextUpgrade(false);
     }

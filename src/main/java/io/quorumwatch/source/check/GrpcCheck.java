@@ -42,12 +42,10 @@ final class GrpcCheck implements Check {
                             ? CheckResult.of(Fault.SETTINGS, "no client certificate is configured")
                             : CheckResult.SKIPPED);
         }
-        if (client == null) {
-            client = run.vertx()
-                    .createHttpClient(GrpcCall.clientOptions().setConnectTimeout(run.connectTimeoutMillis()));
-        }
+        client = client == null ? run.vertx().createHttpClient(GrpcCall.clientOptions()) : client;
         Endpoint to = new Endpoint(member.host(), member.port(), true, spec.path(), member.authority(), access);
-        Requests requests = new Requests(client, run.shared().files());
+        Requests requests =
+                new Requests(client, run.shared().files(), run.shared().dialer());
         return requests.prepare(to, new RequestOptions())
                 .map(GrpcCall::options)
                 .compose(options -> requests.connect(to, options)

@@ -14,14 +14,12 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
-import io.vertx.core.net.NetClientOptions;
 import io.vertx.core.net.NetSocket;
-import io.vertx.pgclient.PgBuilder;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.pgclient.PgConnectOptions;
 import io.vertx.pgclient.PgException;
 import io.vertx.pgclient.SslMode;
 import io.vertx.sqlclient.ClosedConnectionException;
-import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -109,7 +107,8 @@ final class PostgresCheck implements Check {
                     // The client library verifies the host that it connects to, and a certificate does not name a pod's
                     // address.
                     if (mode(run).equals("verify-full")) {
-                        to.setRemoteAddress(null).setHost(host(run));
+                        to.setRemoteAddress(SocketAddress.inetSocketAddress(to.getPort(), host(run)))
+                                .setHost(host(run));
                     }
                     return run.kind() == Kind.WRITE ? write(run, to, ssl) : login(run, to, ssl);
                 }))
@@ -141,7 +140,7 @@ final class PostgresCheck implements Check {
                 .appendInt(PROTOCOL_VERSION)
                 .appendBytes(login);
         client = client == null ? run.vertx().createNetClient() : client;
-        return client.connect(to).compose(socket -> {
+        return run.connect(to, client::connect, NetSocket::close).compose(socket -> {
             run.onEnd(socket::close);
             Promise<CheckResult> result = Promise.promise();
             Buffer received = Buffer.buffer();
@@ -228,51 +227,45 @@ final class PostgresCheck implements Check {
     }
 
     private Future<CheckResult> write(CheckRun run, ConnectOptions to, @Nullable ClientSSLOptions ssl) {
-        NetClientOptions transport = new NetClientOptions()
-                .setProxyOptions(to.getProxyOptions())
-                .setConnectTimeout(to.getTimeout())
-                .setReadIdleTimeout((int) run.timeout().toSeconds() + Runner.MAX_POSTPONEMENTS + 1);
-        PgConnectOptions server = new PgConnectOptions()
-                .setHost(
-                        to.getRemoteAddress() == null
-                                ? to.getHost()
-                                : to.getRemoteAddress().host())
-                .setPort(to.getPort())
+        return run.password()
+                .compose(password -> run.connect(
+                                to,
+                                at -> PostgresSession.open(run, at, settings(run, password, ssl)),
+                                PostgresSession::close)
+                        .compose(session -> session.connection()
+                                .compose(connection -> commit(run, connection, ssl))
+                                .andThen(ended -> {
+                                    var unused = session.close();
+                                }))
+                        .recover(thrown -> classify(thrown, run, to, ssl)));
+    }
+
+    private static PgConnectOptions settings(CheckRun run, String password, @Nullable ClientSSLOptions ssl) {
+        return new PgConnectOptions()
                 .setDatabase(database(run))
                 .setUser(run.endpoint().access().basicUser())
+                .setPassword(password)
                 .setSslMode(ssl == null ? SslMode.DISABLE : SslMode.REQUIRE)
                 .setSslOptions(ssl)
                 .setProperties(Map.of("application_name", "quorumwatch", "client_encoding", "utf8"));
-        return run.password().compose(password -> {
-            Pool pool = PgBuilder.pool()
-                    .with(transport)
-                    .connectingTo(server.setPassword(password))
-                    .using(run.vertx())
-                    .build();
-            // A pool that is closed during a hung query never finishes closing. The idle timeout ends such a query.
-            return pool.withConnection(connection -> commit(run, connection, ssl))
-                    .andThen(ended -> {
-                        var unused = pool.close();
-                    })
-                    .recover(thrown -> {
-                        if (thrown instanceof PgException error) {
-                            return Future.succeededFuture(PostgresErrors.classify(error));
-                        }
-                        if (thrown instanceof IOException || thrown instanceof ClosedConnectionException) {
-                            return Future.failedFuture(
-                                    thrown instanceof IOException ? thrown : new ClosedChannelException());
-                        }
-                        if (Failure.classify(thrown).kind().isLocal()) {
-                            return Future.failedFuture(thrown);
-                        }
-                        CheckResult unexplained = CheckResult.of(
-                                ssl == null ? Fault.SETTINGS : Fault.TLS, String.valueOf(thrown.getMessage()));
-                        // The client library drops the cause of a failed TLS handshake, so it takes another one to
-                        // learn it.
-                        return ssl == null || mode(run).equals("prefer")
-                                ? Future.succeededFuture(unexplained)
-                                : login(run, to, ssl).map(unexplained);
-                    });
-        });
+    }
+
+    private Future<CheckResult> classify(
+            Throwable thrown, CheckRun run, ConnectOptions to, @Nullable ClientSSLOptions ssl) {
+        if (thrown instanceof PgException error) {
+            return Future.succeededFuture(PostgresErrors.classify(error));
+        }
+        if (thrown instanceof IOException || thrown instanceof ClosedConnectionException) {
+            return Future.failedFuture(thrown instanceof IOException ? thrown : new ClosedChannelException());
+        }
+        if (Failure.classify(thrown).kind().isLocal()) {
+            return Future.failedFuture(thrown);
+        }
+        CheckResult unexplained =
+                CheckResult.of(ssl == null ? Fault.SETTINGS : Fault.TLS, String.valueOf(thrown.getMessage()));
+        // The client library drops the cause of a failed TLS handshake, so it takes another one to learn it.
+        return ssl == null || mode(run).equals("prefer")
+                ? Future.succeededFuture(unexplained)
+                : login(run, to, ssl).map(unexplained);
     }
 }

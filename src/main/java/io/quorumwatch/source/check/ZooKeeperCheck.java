@@ -45,12 +45,13 @@ final class ZooKeeperCheck implements Check {
 
     @Override
     public Future<CheckResult> run(CheckRun run) {
-        client = client == null ? run.vertx().createNetClient() : client;
+        NetClient tcp = client == null ? run.vertx().createNetClient() : client;
+        client = tcp;
         return run.connectOptions()
                 .compose(to -> run.parameters().number("secure-client-port", 0) > 0
                         ? run.tls().map(tls -> to.setSsl(true).setSslOptions(tls))
                         : Future.succeededFuture(to))
-                .compose(client::connect)
+                .compose(to -> run.connect(to, tcp::connect, NetSocket::close))
                 .recover(thrown -> Future.failedFuture(Requests.namingProxy(run.endpoint(), thrown)))
                 .compose(socket -> converse(run, new Connection(run, socket)));
     }

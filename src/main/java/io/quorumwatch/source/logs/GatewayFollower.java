@@ -1,6 +1,7 @@
 package io.quorumwatch.source.logs;
 
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.Dialer;
 import io.quorumwatch.client.Requests;
 import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.Urls;
@@ -47,7 +48,7 @@ final class GatewayFollower implements LogFollower {
     private Runnable overdue = () -> {};
 
     GatewayFollower(Vertx vertx, HttpClientAgent client, AgentClock clock, GatewayAddress address, Listener listener) {
-        requests = new Requests(client, new AccessFiles(vertx.fileSystem(), CONNECTING));
+        requests = new Requests(client, new AccessFiles(vertx.fileSystem(), CONNECTING), new Dialer(vertx, CONNECTING));
         tlsPorts = new TlsPortGuard(vertx, requests, ANSWERING, requests::connect);
         this.address = address;
         state = new FollowState(listener);

@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.client.Dialer;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -34,6 +35,7 @@ public final class ClusterChecks {
     private final LookReader reader;
     private final ScrapeSettings settings;
     private final Runner.Settings runs;
+    private final Dialer dialer;
     private final ProbeTurns turns = new ProbeTurns();
     private @Nullable Connector connector;
 
@@ -59,6 +61,7 @@ public final class ClusterChecks {
         this.vertx = vertx;
         this.settings = settings;
         this.runs = runs;
+        dialer = new Dialer(vertx, Checker.CONNECT_TIMEOUT);
     }
 
     /** Without {@code probe-every} or requests of the profile, the probe only tests a new connection. */
@@ -120,6 +123,7 @@ public final class ClusterChecks {
                         runs,
                         cluster,
                         connector().access,
+                        dialer,
                         connector().ownCertificates,
                         connect,
                         connector()::isResolving),

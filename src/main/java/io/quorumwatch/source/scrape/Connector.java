@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.Dialer;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.OwnCertificates;
 import io.quorumwatch.client.Requests;
@@ -11,6 +12,8 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.check.GrpcCall;
 import io.quorumwatch.source.check.HttpSession;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -79,8 +82,6 @@ final class Connector {
     }
 
     private final Vertx vertx;
-    private final HttpClientAgent client;
-    private final MemberAddresses addresses;
     final AccessFiles access;
     final OwnCertificates ownCertificates;
     final Requests requests;
@@ -96,7 +97,7 @@ final class Connector {
     private final String clientName;
 
     /** Created on first use, because most clusters need none. */
-    private @Nullable GrpcConnector grpc;
+    private @Nullable Requests grpc;
 
     /**
      * @param timeout the deadline of a look; no attempt to connect goes on for longer
@@ -110,7 +111,7 @@ final class Connector {
         this.compression = new Compression(cluster.parameters().compression());
         this.access = new AccessFiles(vertx.fileSystem(), timeout);
         this.ownCertificates = new OwnCertificates(vertx, access);
-        this.client = vertx.createHttpClient(
+        HttpClientAgent client = vertx.createHttpClient(
                 new HttpClientOptions()
                         .setShared(true)
                         .setName(clientName)
@@ -121,9 +122,8 @@ final class Connector {
                         .setMaxHeaderSize(LARGEST_HEAD)
                         .setMetricsName("scrape"),
                 new PoolOptions().setCleanerPeriod(NEVER_CLEANS));
-        this.requests = new Requests(client, access);
-        this.addresses = new MemberAddresses(vertx, client);
-        this.tlsPorts = new TlsPortGuard(vertx, requests, timeout, this::connect);
+        this.requests = new Requests(client, access, new Dialer(vertx, timeout));
+        this.tlsPorts = new TlsPortGuard(vertx, requests, timeout, requests::connectInTurn);
         this.passwordDemands = ConcurrentHashMap.newKeySet();
     }
 
@@ -136,9 +136,7 @@ final class Connector {
         this.clientName = shared.clientName;
         this.access = shared.access;
         this.ownCertificates = shared.ownCertificates;
-        this.client = shared.client;
         this.requests = shared.requests;
-        this.addresses = shared.addresses;
         this.tlsPorts = shared.tlsPorts;
         this.passwordDemands = shared.passwordDemands;
     }
@@ -163,7 +161,7 @@ final class Connector {
     }
 
     boolean isResolving(String host) {
-        return addresses.isResolving(host) || (grpc != null && grpc.isResolving(host));
+        return requests.isResolving(host) || (grpc != null && grpc.isResolving(host));
     }
 
     /** Replaces a failure that the agent's own resolver, key or certificate explains. The future never fails. */
@@ -210,12 +208,28 @@ final class Connector {
 
     /** Like {@link #openForSession}, for the gRPC API on the endpoint's host. */
     Future<HttpSession.Connection> openForGrpc(Endpoint endpoint, ProbePlan.Grpc api) {
-        if (grpc == null) {
-            grpc = new GrpcConnector(vertx, access, clientName);
+        if (endpoint.host().isEmpty()) {
+            return noAddress();
         }
-        return endpoint.host().isEmpty()
-                ? noAddress()
-                : grpc.open(api.of(endpoint), sessionDefaults(), api.transcoder());
+        Requests calls = grpc();
+        Endpoint target = api.of(endpoint);
+        return calls.prepare(target, sessionDefaults())
+                .map(GrpcCall::options)
+                .compose(options -> calls.connectInTurn(target, options).map(connection -> {
+                    Requests.preventResumption(connection.sslSession());
+                    return new HttpSession.Connection(connection, options, api.transcoder());
+                }));
+    }
+
+    private Requests grpc() {
+        if (grpc == null) {
+            grpc = new Requests(
+                    vertx.createHttpClient(
+                            GrpcCall.clientOptions().setShared(true).setName(clientName + " grpc")),
+                    access,
+                    new Dialer(vertx, Checker.CONNECT_TIMEOUT));
+        }
+        return grpc;
     }
 
     private RequestOptions sessionDefaults() {
@@ -238,15 +252,8 @@ final class Connector {
                     if (hasPasswordOnDemand(endpoint) && !passwordDemands.contains(endpoint.authority())) {
                         request.removeHeader(HttpHeaders.AUTHORIZATION);
                     }
-                    return connect(endpoint, request).map(connection -> opened(connection, request));
+                    return requests.connectInTurn(endpoint, request).map(connection -> opened(connection, request));
                 });
-    }
-
-    /** A proxy resolves the member's name itself. */
-    private Future<HttpClientConnection> connect(Endpoint endpoint, RequestOptions request) {
-        return endpoint.access().client().proxy() == null
-                ? addresses.connect(request, endpoint.host(), endpoint.port())
-                : requests.connect(endpoint, request);
     }
 
     private static Opened opened(HttpClientConnection connection, RequestOptions request) {
@@ -262,8 +269,8 @@ final class Connector {
     /** Releases the shared clients. */
     Future<Void> close() {
         return grpc == null
-                ? client.close()
-                : Future.join(client.close(), grpc.close()).mapEmpty();
+                ? requests.client().close()
+                : Future.join(requests.client().close(), grpc.client().close()).mapEmpty();
     }
 
     private RequestOptions defaults() {

@@ -1,11 +1,10 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.client.Failure;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.FakeNameServer;
@@ -14,8 +13,10 @@ import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
+import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnectOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.junit5.VertxExtension;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(VertxExtension.class)
-class MemberAddressesVertxTest {
+class DialerVertxTest {
 
     @Test
     void aRefusalAtANewAddressIsTheMembersOnlyIfItsFormerAddressIsClosedToo(Vertx servers) throws Exception {
@@ -39,19 +40,20 @@ class MemberAddressesVertxTest {
                         .addServer("127.0.0.1:" + names.port())
                         .setCacheMaxTimeToLive(1)));
         try {
-            MemberAddresses addresses = new MemberAddresses(vertx, vertx.createHttpClient());
+            Dialer dialer = new Dialer(vertx, Waiting.LIMIT);
+            HttpClientAgent client = vertx.createHttpClient();
             int port = member.port();
             names.knows("member.test", FakeNameServer.A, FakeNameServer.address("127.0.0.1"));
-            assertThat(failure(addresses, port)).isNull();
+            assertThat(failure(dialer, client, port)).isNull();
 
             names.knows("member.test", FakeNameServer.A, FakeNameServer.address("127.0.0.9"));
             Eventually.passes(
                     "the name is blamed",
                     Waiting.LIMIT,
-                    () -> assertThat(failure(addresses, port)).isEqualTo(RequestFailure.Kind.DNS));
+                    () -> assertThat(failure(dialer, client, port)).isEqualTo(RequestFailure.Kind.DNS));
 
             member.die();
-            assertThat(failure(addresses, port)).isEqualTo(RequestFailure.Kind.REFUSED);
+            assertThat(failure(dialer, client, port)).isEqualTo(RequestFailure.Kind.REFUSED);
         } finally {
             vertx.close().await();
         }
@@ -72,22 +74,26 @@ class MemberAddressesVertxTest {
                     .listen(0, listen)
                     .await()
                     .actualPort();
-            MemberAddresses addresses = new MemberAddresses(vertx, vertx.createHttpClient());
+            Dialer dialer = new Dialer(vertx, Waiting.LIMIT);
+            HttpClientAgent client = vertx.createHttpClient();
 
             Eventually.passes(
                     "it connects",
                     Waiting.LIMIT,
-                    () -> assertThat(failure(addresses, port)).isNull());
+                    () -> assertThat(failure(dialer, client, port)).isNull());
         } finally {
             vertx.close().await();
         }
     }
 
-    private static RequestFailure.Kind failure(MemberAddresses addresses, int port) {
-        HttpConnectOptions options =
-                new HttpConnectOptions().setHost("member.test").setPort(port);
-        Throwable thrown = catchThrowable(() -> addresses
-                .connect(options, "member.test", port)
+    private static RequestFailure.Kind failure(Dialer dialer, HttpClientAgent client, int port) {
+        Throwable thrown = catchThrowable(() -> dialer.inTurn(
+                        SocketAddress.inetSocketAddress(port, "member.test"),
+                        address -> client.connect(new HttpConnectOptions()
+                                .setHost("member.test")
+                                .setPort(port)
+                                .setServer(address)),
+                        HttpClientConnection::close)
                 .compose(HttpClientConnection::close)
                 .await());
         return thrown == null ? null : Failure.classify(thrown).kind();
