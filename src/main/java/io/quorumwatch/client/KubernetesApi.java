@@ -103,14 +103,11 @@ public final class KubernetesApi implements KubernetesObjects {
     }
 
     private Future<JsonNode> json(HttpClientResponse response) {
-        Buffer body = Buffer.buffer();
-        return stream(response, chunk -> {
-                    if (body.appendBuffer(chunk).length() > MAX_RESPONSE_BYTES) {
-                        throw new IllegalStateException(
-                                "the response is larger than " + (MAX_RESPONSE_BYTES >> 20) + " MiB");
-                    }
-                })
-                .compose(read -> vertx.executeBlocking(() -> parse(body), false))
+        return BoundedBody.read(response, MAX_RESPONSE_BYTES)
+                .compose(body -> body.truncated()
+                        ? Future.<JsonNode>failedFuture(new IllegalStateException(
+                                "the response is larger than " + (MAX_RESPONSE_BYTES >> 20) + " MiB"))
+                        : vertx.executeBlocking(() -> parse(body.bytes()), false))
                 .compose(json -> response.statusCode() == 200 && json.has("metadata")
                         ? Future.succeededFuture(json)
                         : Future.failedFuture(failure(response.statusCode(), json)));

@@ -1,6 +1,7 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.BoundedBody;
 import io.quorumwatch.client.Dialer;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
@@ -19,7 +20,6 @@ import io.quorumwatch.notify.Transport.Destination;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
@@ -112,21 +112,14 @@ final class ReceiverClient implements Transport, AutoCloseable {
     }
 
     private static Future<String> wholeBody(HttpClientResponse response, int maxBytes) {
-        Promise<String> result = Promise.promise();
-        response.exceptionHandler(result::tryFail);
+        response.exceptionHandler(closed -> {});
         if (response.statusCode() != 200) {
             return Future.failedFuture("status " + response.statusCode());
         }
-        Buffer body = Buffer.buffer();
-        response.handler(chunk -> {
-            if (body.length() + chunk.length() > maxBytes) {
-                result.tryFail("the response has more than " + maxBytes + " bytes");
-            } else {
-                body.appendBuffer(chunk);
-            }
-        });
-        response.endHandler(ended -> result.tryComplete(body.toString()));
-        return result.future();
+        return BoundedBody.read(response, maxBytes)
+                .compose(body -> body.truncated()
+                        ? Future.failedFuture("the response has more than " + maxBytes + " bytes")
+                        : Future.succeededFuture(body.bytes().toString()));
     }
 
     private static Response dated(HttpClientResponse response) {
@@ -265,9 +258,8 @@ final class ReceiverClient implements Transport, AutoCloseable {
     }
 
     private static Future<String> shortBody(HttpClientResponse response) {
-        Buffer body = Buffer.buffer();
-        response.handler(
-                chunk -> body.appendBuffer(chunk, 0, Math.min(chunk.length(), MAX_ERROR_BYTES - body.length())));
-        return response.end().map(ended -> body.toString().strip()).otherwise("");
+        return BoundedBody.read(response, MAX_ERROR_BYTES)
+                .map(body -> body.bytes().toString().strip())
+                .otherwise("");
     }
 }

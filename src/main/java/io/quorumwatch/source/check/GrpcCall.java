@@ -2,6 +2,7 @@ package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.BoundedBody;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -69,27 +70,23 @@ public record GrpcCall(
                 .request(options)
                 .compose(request -> request.exceptionHandler(ended::tryFail)
                         .send(uncompressed)
-                        .compose(response -> read(response.exceptionHandler(ended::tryFail))))
+                        .compose(GrpcCall::read))
                 .onSuccess(ended::tryComplete)
                 .onFailure(ended::tryFail);
         return ended.future();
     }
 
     private static Future<GrpcCall> read(HttpClientResponse response) {
-        Buffer body = Buffer.buffer();
-        response.handler(chunk -> {
-            if (body.length() <= HttpSession.MAX_BODY_BYTES) {
-                body.appendBuffer(chunk);
-            }
-        });
-        return response.end().map(end -> {
+        Future<BoundedBody> read = BoundedBody.read(response, HttpSession.MAX_BODY_BYTES);
+        // The trailers follow even a body that is too large.
+        return response.end().compose(end -> read).map(body -> {
             // An error without a body has its status in the headers.
             MultiMap fields = response.trailers().contains("grpc-status") ? response.trailers() : response.headers();
             return new GrpcCall(
                     response.statusCode(),
                     fields.get("grpc-status"),
                     Objects.requireNonNullElse(fields.get("grpc-message"), ""),
-                    body.length() > HttpSession.MAX_BODY_BYTES ? null : body);
+                    body.truncated() ? null : body.bytes());
         });
     }
 

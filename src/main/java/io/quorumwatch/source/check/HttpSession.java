@@ -2,13 +2,12 @@ package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.AccessFiles;
+import io.quorumwatch.client.BoundedBody;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
-import io.vertx.core.Promise;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
@@ -174,20 +173,13 @@ public final class HttpSession {
 
         private Future<Response> read(HttpClientResponse response) {
             responded = true;
-            Buffer body = Buffer.buffer();
-            Promise<@Nullable ScrapeFailure> ended = Promise.promise();
-            response.exceptionHandler(ignored -> {}).handler(chunk -> {
-                int room = MAX_BODY_BYTES - body.length();
-                body.appendBuffer(chunk, 0, Math.min(chunk.length(), room));
-                if (chunk.length() > room) {
-                    ended.tryComplete(ScrapeFailure.TOO_LARGE);
-                }
-            });
-            response.end().onSuccess(end -> ended.tryComplete()).onFailure(ended::tryFail);
-            return ended.future().map(failure -> {
+            return BoundedBody.read(response, MAX_BODY_BYTES).map(body -> {
                 run.onResponse();
-                connection = failure != null || announcesClose(response) ? null : connection;
-                return new Response(response.statusCode(), body.toString(), failure);
+                connection = body.truncated() || announcesClose(response) ? null : connection;
+                return new Response(
+                        response.statusCode(),
+                        body.bytes().toString(),
+                        body.truncated() ? ScrapeFailure.TOO_LARGE : null);
             });
         }
     }

@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.BoundedBody;
 import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.config.Urls;
@@ -13,7 +14,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpHeaders;
 import java.nio.ByteBuffer;
@@ -97,15 +97,12 @@ final class ScrapeExchange {
 
     private void readErrorBody(HttpClientResponse head, RequestFailure failure) {
         rejection = failure;
-        Buffer body = Buffer.buffer();
-        head.handler(chunk -> {
-            if (body.length() + chunk.length() > ErrorBody.MAX_BYTES) {
-                fail(failure);
-            } else {
-                body.appendBuffer(chunk);
-            }
-        });
-        head.endHandler(end -> complete(Page.EMPTY, ByteBuffer.wrap(body.getBytes()), failure));
+        BoundedBody.read(head, ErrorBody.MAX_BYTES)
+                .onSuccess(body -> complete(
+                        Page.EMPTY,
+                        body.truncated() ? null : ByteBuffer.wrap(body.bytes().getBytes()),
+                        failure))
+                .onFailure(this::onError);
     }
 
     private void parseBody(HttpClientResponse head, BodyTap tap) {
