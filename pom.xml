@@ -6,7 +6,7 @@
 
   <groupId>io.quorumwatch</groupId>
   <artifactId>quorumwatch</artifactId>
-  <version>0.14.0</version>
+  <version>0.15.0</version>
   <packaging>jar</packaging>
   <name>Quorumwatch</name>
   <description>A reactive watcher of committees and Raft-like clusters, built on Vert.x.</description>

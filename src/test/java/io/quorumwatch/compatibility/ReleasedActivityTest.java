@@ -127,7 +127,8 @@ class ReleasedActivityTest {
         "13a7a97d, 2027-01-03T08:58:00Z",
         "2df84bb3, 2027-01-04T03:59:00Z",
         "a258d5fa, 2027-01-04T19:02:00Z",
-        "8400ddb1, 2027-01-05T13:10:00Z"
+        "8400ddb1, 2027-01-05T13:10:00Z",
+        "032a11ca, 2027-01-08T15:25:00Z"
     })
     void restoresTheOutageAndTheStopsThatLedToIt(String release, Instant now) throws IOException {
         copy(release, "history/status.json");

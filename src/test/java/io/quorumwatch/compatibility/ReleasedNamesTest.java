@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.yaml.snakeyaml.Yaml;
 
 /** The names and keys that alerting rules, scripts, configurations and custom profiles rely on. */
@@ -36,22 +37,6 @@ class ReleasedNamesTest {
 
     private static final ProfileVocabulary VOCABULARY =
             new ProfileVocabulary(Profiles.load(), Condition.keysOfClusters(), Limit.ranges());
-
-    /** The undocumented aliases of the last release, with the keys that replace them. */
-    private static final Map<String, String> REMOVED_KEYS = Map.ofEntries(
-            Map.entry("http-headers", "headers"),
-            Map.entry("proxy", "proxy-url"),
-            Map.entry("api-url", "url"),
-            Map.entry("api-url-file", "url-file"),
-            Map.entry("webhook-configs", "webhooks"),
-            Map.entry("slack-configs", "slack"),
-            Map.entry("pagerduty-configs", "pagerduty"),
-            Map.entry("email-configs", "email"),
-            Map.entry("smarthost", "smtp"),
-            Map.entry("auth-username", "username"),
-            Map.entry("files", "file"),
-            Map.entry("clusters", "cluster"),
-            Map.entry("audiences", "audience"));
 
     @Test
     void keepsMetricsSignalsConditionsCausesAndLimits() throws IOException {
@@ -78,12 +63,19 @@ class ReleasedNamesTest {
         assertThat(isUnknown(file, template, "no-such-key")).isTrue();
         assertThat(List.of(keys.split(" ", -1)))
                 .filteredOn(key -> isUnknown(file, template, key))
-                .allSatisfy(key -> {
-                    assertThat(REMOVED_KEYS).containsKey(key);
-                    assertThatThrownBy(() ->
-                                    ConfigLoader.parse(template.replace("KEY", key), Path.of("test.yaml"), VOCABULARY))
-                            .hasMessageContaining("did you mean \"" + REMOVED_KEYS.get(key) + "\"");
-                });
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            notify: {slack-configs: []}          | slack
+            notify: {slack: [{api-url: a}]}      | url
+            notify: {slack: [{http-headers: a}]} | headers
+            notify: {email: [{smarthost: a}]}    | smtp
+            """)
+    void suggestsOurKeyForOneOfAlertmanager(String file, String key) {
+        assertThatThrownBy(() -> ConfigLoader.parse(file, Path.of("test.yaml"), VOCABULARY))
+                .hasMessageContaining("did you mean \"" + key + "\"");
     }
 
     @Test

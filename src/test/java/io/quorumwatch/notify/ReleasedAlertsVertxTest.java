@@ -46,7 +46,8 @@ class ReleasedAlertsVertxTest {
                 "13a7a97d",
                 "2df84bb3",
                 "a258d5fa",
-                "8400ddb1"
+                "8400ddb1",
+                "032a11ca"
             })
     void anOpenAlertContinuesAndResolvesUnderItsKeyAndLabels(String release, Vertx vertx) throws Exception {
         for (String name : List.of(DeliveryFile.NAME, "journal-00000001.jsonl")) {

@@ -23,7 +23,8 @@ class ReleasedDeliveriesTest {
         "13a7a97d, outage/1798966560",
         "2df84bb3, outage/1799035070",
         "a258d5fa, outage/1799089230",
-        "8400ddb1, outage/1799154530"
+        "8400ddb1, outage/1799154530",
+        "032a11ca, outage/1799421800"
     })
     void anOpenOutageKeepsItsDeduplicationKey(String release, String suffix, @TempDir Path journal) throws IOException {
         Files.copy(

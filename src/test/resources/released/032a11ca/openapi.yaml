@@ -44,6 +44,10 @@ paths:
       summary: Health of one cluster, or of the agent
       parameters:
         - {$ref: "#/components/parameters/cluster"}
+        - name: unknown
+          in: query
+          description: With `keep`, the code is 200 if the cluster is `not_ready` only because the agent cannot see it.
+          schema: {enum: [keep]}
         - {$ref: "#/components/parameters/pretty"}
       responses:
         "200": {$ref: "#/components/responses/Health"}
@@ -467,12 +471,13 @@ paths:
                     description: Newest first. Only proof of service separates two.
                     items:
                       type: object
-                      required: [from, until, ongoing, down_seconds, unseen_seconds, planned_seconds]
+                      required: [from, until, ongoing, down_seconds, lower_bound, unseen_seconds, planned_seconds]
                       properties:
                         from: {type: string, format: date-time}
                         until: {type: string, format: date-time, description: When the cluster was last seen down.}
                         ongoing: {type: boolean, description: Whether there has been no proof of service since.}
                         down_seconds: {type: integer}
+                        lower_bound: {type: boolean, description: "Whether the outage may have been longer, because its start or a part of it was unseen."}
                         unseen_seconds: {type: integer, description: The time between its start and the next proof of service in which no agent could tell.}
                         planned_seconds: {type: integer, description: The part of `down_seconds` in maintenance windows that expect an outage.}
                         incident: {type: string, description: The id of its incident. Left out if none opened.}
@@ -712,6 +717,8 @@ paths:
       tags: [maintenance]
       summary: Add a maintenance window
       security: [{writeToken: []}, {writeTokenHeader: []}]
+      parameters:
+        - {name: Idempotency-Key, in: header, schema: {type: string}, description: "A repeated request with the same key and body returns the first window, or 409 if that has ended recently."}
       requestBody:
         required: true
         description: At most 4 KiB. Requires either `clusters` or `all_clusters`, and either `for` or `until`.
@@ -938,7 +945,7 @@ components:
       required: [state]
       properties:
         state: {enum: [serving, not-serving, unknown]}
-        reason: {enum: [down, starting, stopping, cut-off, no-leader, stalled, lagging, unhealthy, learner]}
+        reason: {enum: [down, starting, stopping, cut-off, no-leader, stalled, lagging, unhealthy, learner, wrong-data]}
         since: {type: string, format: date-time}
         degraded:
           description: Only in readiness. What is wrong with a member that clients can still use.
@@ -1102,6 +1109,7 @@ components:
       properties:
         error: {type: string, description: What is wrong.}
         remedy: {type: string, description: What to do instead.}
+        unknown: {type: string, description: "`cluster` or `member`, if a route of a cluster does not know that name."}
     Incident:
       type: object
       required: [kind, at, watched, id, state, opened_at, resolved_at, resolution, severity, conditions, findings, causes]
@@ -1150,9 +1158,13 @@ components:
               detail: {type: string, description: "The resolution, or as in `events`."}
               reason: {type: string, description: As in `events`.}
               explanation: {type: string, description: As in `events`.}
+              status: {type: string, description: As in `events`.}
+              pages: {type: boolean, description: As in `events`.}
+              recorded_once: {type: boolean, description: As in `events`.}
               until: {type: string, format: date-time, description: The end of `down` and `unseen`.}
               ongoing: {type: boolean, description: "Of `down`, as in the list of outages."}
               down_seconds: {type: integer, description: "Of `down`, and of the `serving` that ends it."}
+              lower_bound: {type: boolean, description: "Of `down` and `serving`, as in the list of outages."}
               unseen_seconds: {type: integer, description: Of `down` and `unseen`.}
               planned_seconds: {type: integer, description: Of `down`.}
         events:
@@ -1172,6 +1184,9 @@ components:
               detail: {type: string, description: "The condition's member, the note, or the message's status with the end of its hold or its error. May be empty."}
               reason: {type: string, description: "Why the message was due or held, such as `page` or `absence-grace`. Left out by an older agent."}
               explanation: {type: string, description: The reason as a sentence.}
+              status: {type: string, description: "Of a message, such as `Firing (page)`."}
+              pages: {type: boolean, description: Whether a sent or failed message has the severity `page` or `critical`.}
+              recorded_once: {type: boolean, description: Whether a sent message also stands for the later ones of its severity.}
         waiting: {$ref: "#/components/schemas/Waiting"}
         notifier: {$ref: "#/components/schemas/Notifier"}
         durations:

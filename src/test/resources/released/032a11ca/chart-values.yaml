@@ -61,9 +61,9 @@ guard:
   clusters: []
   # How long a deleted pod may take to serve again before its absence is notified.
   reserveFor: 10m
-  # What the API server does when no agent responds. Ignore releases a held rollout or drain. Fail blocks all evictions in the guarded
-  # namespaces, so use it with a fleet.
-  failurePolicy: Ignore
+  # What the API server does when no agent responds. Default: from Kubernetes 1.28 it holds a StatefulSet's rollout, and allows the rest.
+  # Ignore allows everything. Fail also holds drains and operators, but blocks all evictions in the guarded namespaces, so use it with a fleet.
+  failurePolicy: ""
   timeoutSeconds: 15
   # The port on the agents' pods. The control plane of a private GKE cluster reaches 10250, but not the default.
   port: 9746
@@ -111,6 +111,9 @@ ingress:
 # Use the node's network, for members that pods cannot reach. The namespace must allow privileged pods, a NetworkPolicy usually does not
 # apply, and the agent is named after its node.
 hostNetwork: false
+# With hostNetwork, port 9745 stays on loopback and the probes use healthPort. This value opens it on the node's addresses, as do
+# serviceMonitor, ingress, config.http.web-config-file and a service.type other than ClusterIP.
+exposeHttpOnHost: false
 
 networkPolicy:
   enabled: true
