@@ -17,8 +17,6 @@ apiVersion: v1
 kind: Secret
 metadata:
   {{- include "quorumwatch.guardMetadata" . | nindent 2 }}
-  # The chart of 0.13.0 reads this at a rollback.
-  annotations: {quorumwatch.io/coverage: "true"}
 data:
   {{- toYaml $data | nindent 2 }}
 ---

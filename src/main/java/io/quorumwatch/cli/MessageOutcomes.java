@@ -1,9 +1,7 @@
 package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.incident.activity.IncidentEvent;
-import io.quorumwatch.incident.activity.MessageStatus;
 import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.NewsRow;
@@ -19,21 +17,7 @@ record MessageOutcomes(List<JsonNode> entries) {
         return new MessageOutcomes(JsonStreams.values(incident.path("events"))
                 .filter(event ->
                         IncidentEvent.MESSAGE_KINDS.contains(event.path("kind").asText()))
-                .map(MessageOutcomes::withStatus)
                 .toList());
-    }
-
-    /** An agent of 0.13.0 sends only the texts. */
-    private static JsonNode withStatus(JsonNode entry) {
-        if (entry.has("status")) {
-            return entry;
-        }
-        MessageStatus message =
-                MessageStatus.fromText(receiver(entry), entry.path("detail").asText());
-        return entry.<ObjectNode>deepCopy()
-                .put("status", message.status())
-                .put("pages", message.pages())
-                .put("recorded_once", message.recordedOnce());
     }
 
     /** Whether the entry's status already says what its reason would. */

@@ -1,7 +1,5 @@
 package io.quorumwatch.fleet;
 
-import com.fasterxml.jackson.annotation.JacksonInject;
-import com.fasterxml.jackson.annotation.OptBoolean;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -14,17 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param opinion null if it does not watch the cluster
  * @param incident the latest incident that it knows, open or resolved
  * @param receipts the times of the latest delivered incident changes, by receiver
- * @param unconfirmed the open incident of an agent that is joining, which the fleet may have resolved meanwhile. Agents before 0.9.0
- *     neither send nor read it
+ * @param unconfirmed the open incident of an agent that is joining, which the fleet may have resolved meanwhile
  */
 record ClusterEntry(
         @Nullable ClusterSpec spec,
         @Nullable Opinion opinion,
         @Nullable SharedIncident incident,
         Map<String, List<Instant>> receipts,
-
-        @JacksonInject(value = WireFormat.ABSENT, useInput = OptBoolean.TRUE) @Nullable
-        SharedIncident unconfirmed) {
+        @Nullable SharedIncident unconfirmed) {
 
     static final ClusterEntry EMPTY = new ClusterEntry(null, null, null, Map.of(), null);
 }

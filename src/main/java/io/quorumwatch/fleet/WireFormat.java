@@ -1,7 +1,6 @@
 package io.quorumwatch.fleet;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.InjectableValues;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorumwatch.bus.json.BusModule;
@@ -11,11 +10,8 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Encodes fleet messages as a version byte followed by gzipped JSON. Unknown fields are ignored. */
+/** Encodes fleet messages as a version byte followed by gzipped JSON. Unknown fields are ignored, and a missing one is an error. */
 final class WireFormat {
-
-    /** Injected as null for a field that earlier releases do not send. Any other missing field makes a message malformed. */
-    static final String ABSENT = "absent";
 
     private static final byte VERSION = 1;
 
@@ -23,7 +19,6 @@ final class WireFormat {
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .injectableValues(new InjectableValues.Std().addValue(ABSENT, null))
             .addModule(BusModule.create())
             .build();
 

@@ -45,12 +45,6 @@ public record Alert(
         long revision,
         Instant firedAt) {
 
-    /** 0.13.0 takes a stored alert without this field for damaged, so a rollback needs it. */
-    @JsonProperty(access = JsonProperty.Access.READ_ONLY)
-    boolean extended() {
-        return true;
-    }
-
     /** Stands for an alert that may be open at the receiver although this agent has no record of it. */
     public static Alert assumed(ClusterContext context, Channel channel, Incident content, Instant firedAt) {
 

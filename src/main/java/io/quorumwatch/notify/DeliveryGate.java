@@ -27,11 +27,6 @@ public interface DeliveryGate {
         return true;
     }
 
-    /** Whether an agent before 0.14.0 is connected. It knows only the first key of a page, and would leave any other open. */
-    default boolean hasOlderAgent() {
-        return false;
-    }
-
     /** Returns the identity that the fleet has given this outage, or null. */
     default @Nullable OutageIdentity identityOf(String cluster, Outage outage) {
         return null;

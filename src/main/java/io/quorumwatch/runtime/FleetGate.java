@@ -9,13 +9,10 @@ import io.quorumwatch.notify.DeliveryGate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lets the notifier send only what no other agent has delivered. */
 record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
-
-    private static final Pattern BEFORE_0_14 = Pattern.compile("0\\.(\\d|1[0-3])\\.");
 
     @Override
     public boolean handles(String cluster) {
@@ -30,12 +27,6 @@ record FleetGate(FleetCoordinator fleet) implements DeliveryGate {
     @Override
     public boolean isAlone() {
         return fleet.view().agents().size() <= 1;
-    }
-
-    @Override
-    public boolean hasOlderAgent() {
-        return fleet.view().agents().stream()
-                .anyMatch(each -> BEFORE_0_14.matcher(each.version()).lookingAt());
     }
 
     @Override

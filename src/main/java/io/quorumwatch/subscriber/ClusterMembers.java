@@ -31,7 +31,7 @@ public final class ClusterMembers {
         this.reasons = new TreeMap<>(reasons);
     }
 
-    /** An agent before 0.8.0 sends neither field. */
+    /** A reply that a host's test writes by hand may have neither field. */
     static ClusterMembers fromJson(JsonObject report) {
         Map<String, State> states = new TreeMap<>();
         Map<String, String> reasons = new TreeMap<>();

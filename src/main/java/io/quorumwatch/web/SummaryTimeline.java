@@ -18,7 +18,7 @@ public final class SummaryTimeline {
     /** The start of each period in epoch seconds. It has no end time, so that it changes only with the service. */
     private static final String PERIODS = "timeline";
 
-    /** Without it, a 0.13.0 peer would record this agent's history a second time. */
+    /** A 0.14.0 peer sends this field, which is not part of the API. */
     private static final String SHARES_RECORD = "shares_record";
 
     /** More than begin, or are corrected, between two samples. */
@@ -34,7 +34,7 @@ public final class SummaryTimeline {
             starts.put(
                     Long.toString(period.from().getEpochSecond()), period.kind().name());
         }
-        return JsonObject.of(PERIODS, starts, SHARES_RECORD, true);
+        return JsonObject.of(PERIODS, starts);
     }
 
     static void removeFrom(JsonObject summary) {

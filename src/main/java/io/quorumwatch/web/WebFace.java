@@ -60,11 +60,6 @@ public final class WebFace extends VerticleBase {
     private @Nullable ReportPulse reports;
     private volatile boolean listening;
 
-    /** Creates a server without an external URL. */
-    public WebFace(WebSettings settings, WebSources sources, AgentClock clock) {
-        this(settings, sources, () -> null, clock);
-    }
-
     public WebFace(WebSettings settings, WebSources sources, Supplier<@Nullable URI> externalUrl, AgentClock clock) {
         this.externalUrl = externalUrl;
         this.settings = settings;

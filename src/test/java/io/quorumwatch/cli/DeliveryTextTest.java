@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.cli.agent.AgentAnswers;
 import io.quorumwatch.cli.agent.FakeAgent;
 import io.quorumwatch.config.TestVocabulary;
+import io.quorumwatch.incident.activity.MessageStatus;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -150,7 +151,11 @@ class DeliveryTextTest {
     }
 
     private static JsonObject event(String kind, String receiver, String detail, String reason) {
-        return JsonObject.of("at", "T", "kind", kind, "subject", receiver, "detail", detail, "reason", reason);
+        MessageStatus message = MessageStatus.fromText(receiver, detail);
+        return JsonObject.of("at", "T", "kind", kind, "subject", receiver, "detail", detail, "reason", reason)
+                .put("status", message.status())
+                .put("pages", message.pages())
+                .put("recorded_once", message.recordedOnce());
     }
 
     private void withResolved(JsonObject... events) {

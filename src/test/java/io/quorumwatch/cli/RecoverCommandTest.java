@@ -83,7 +83,6 @@ class RecoverCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             200 | {"refused": true, "reason": "has-leader", "message": "x"} | 1
-            404 | {"error": "unknown member", "remedy": "x"}                | 2
             404 | {"error": "x", "remedy": "x", "unknown": "member"}        | 2
             404 | {"error": "not found", "remedy": "x"}                     | 3
             503 | {"error": "no agent", "remedy": "x"}                      | 3

@@ -161,17 +161,6 @@ class PagingCasesTest {
         assertThat(receivers.slack.news()).contains("c0 resolved").doesNotContain("c0 page");
     }
 
-    @Test
-    void aFleetWithAnOlderAgentKeepsToTheFirstKey() {
-        begin(1, 2, true, true);
-        world.beginLesserPage(C0, world.agents);
-        world.run(60);
-        world.beginSecondReason(C0);
-        world.run(120);
-
-        assertThat(receivers.pagerDuty.messages).extracting(Message::key).containsOnly("a quorumwatch/c0");
-    }
-
     @ParameterizedTest
     @ValueSource(ints = {1000, 1500, 2900})
     void anAgentWhoseClockIsSlightlyAheadResolvesOnTime(int aheadMillis) {

@@ -137,14 +137,13 @@ final class PagingPromises {
         }
     }
 
-    /** The person has acknowledged the first page. A fleet with an older agent keeps to the first key. */
+    /** The person has acknowledged the first page. */
     void checkSecondReason(String cluster, Instant since) {
         ModelReceiver pagerDuty = receivers.pagerDuty;
         if (world.working().contains(pagerDuty)) {
-            int expected = world.layout.releasedPeer() ? 0 : 1;
             int wakeUps = wakeUps(pagerDuty, cluster, since).size();
-            check(wakeUps == expected, cluster, "the second reason woke " + wakeUps + " times");
-            check(pages(pagerDuty, cluster).count() > expected, cluster, "the first page was closed");
+            check(wakeUps == 1, cluster, "the second reason woke " + wakeUps + " times");
+            check(pages(pagerDuty, cluster).count() > 1, cluster, "the first page was closed");
         }
     }
 

@@ -87,7 +87,7 @@ final class Site implements AutoCloseable {
                 nothing().history(),
                 maintenance,
                 fleet);
-        face = new WebFace(new WebSettings("127.0.0.1", 0, web, limits), sources, clock);
+        face = new WebFace(new WebSettings("127.0.0.1", 0, web, limits), sources, () -> null, clock);
     }
 
     /** Sources of which nothing is known yet. */

@@ -425,7 +425,7 @@ class WebFaceVertxTest {
                     return null;
                 });
         WebSettings settings = new WebSettings("127.0.0.1", 0, WebConfig.OPEN, WebLimits.DEFAULT);
-        new WebFace(settings, Site.nothing(), new SetClock(Site.START)).admit(early);
+        new WebFace(settings, Site.nothing(), () -> null, new SetClock(Site.START)).admit(early);
         assertThat(calls).containsExactly("close");
     }
 }

@@ -256,9 +256,9 @@ public final class AgentAddress {
                     + body.path("remedy").asText("check --url");
         }
 
-        /** Whether the agent has no such cluster or member. An agent of 0.13.0 says so only in its text. */
+        /** Whether the agent has no such cluster or member. */
         public boolean isUnknownName() {
-            return body.has("unknown") || body.path("error").asText().matches("unknown (cluster|member)");
+            return body.has("unknown");
         }
     }
 }

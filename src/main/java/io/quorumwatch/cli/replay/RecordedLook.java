@@ -42,35 +42,4 @@ public record RecordedLook(
         List<ClientCheck> checks,
         @Nullable RequestFailure cause,
         @Nullable String explanation,
-        @Nullable Instant date) {
-
-    /** A scrape without a recorded cause. */
-    public RecordedLook(
-            long line,
-            Instant askedAt,
-            Instant answeredAt,
-            String member,
-            @Nullable ScrapeFailure failure,
-            int status,
-            String body,
-            boolean extra,
-            @Nullable ProbeResult probe,
-            Map<String, JsonResponse> responses,
-            List<ClientCheck> checks) {
-        this(
-                line,
-                askedAt,
-                answeredAt,
-                member,
-                failure,
-                status,
-                body,
-                extra,
-                probe,
-                responses,
-                checks,
-                null,
-                null,
-                null);
-    }
-}
+        @Nullable Instant date) {}

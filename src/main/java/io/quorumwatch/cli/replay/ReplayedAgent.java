@@ -58,15 +58,7 @@ final class ReplayedAgent {
             Consumer<? super BusMessage> messages,
             @Nullable Consumer<? super HealthChange> health,
             @Nullable Consumer<? super AdviceChange> advice,
-            @Nullable Consumer<? super SentMessage> sent) {
-
-        Listeners(
-                Consumer<? super BusMessage> messages,
-                @Nullable Consumer<? super HealthChange> health,
-                @Nullable Consumer<? super AdviceChange> advice) {
-            this(messages, health, advice, null);
-        }
-    }
+            @Nullable Consumer<? super SentMessage> sent) {}
 
     private final Map<String, Cluster> clusters = new LinkedHashMap<>();
     private final Aggregation aggregation;

@@ -125,15 +125,13 @@ final class FurtherAlerts {
 
     /**
      * A symptom stays covered when the diagnosis changes. Members are scraped in turn, so a fault that they share shows on the others
-     * just after its page. Beside an older agent, a new reason is sent as an update.
+     * just after its page.
      */
     private List<PageFault> covered(Delivery delivery, List<PageFault> faults, PageReasons reasons) {
-        boolean all = shared.gate().hasOlderAgent();
         Long triggered = triggeredNanos.get(delivery);
         boolean recent = triggered != null && !hasGathered(triggered);
         return faults.stream()
-                .filter(each ->
-                        all || (recent && each.hasReportedCondition(reasons)) || each.furtherKey(reasons) == null)
+                .filter(each -> (recent && each.hasReportedCondition(reasons)) || each.furtherKey(reasons) == null)
                 .toList();
     }
 

@@ -80,7 +80,10 @@ class DocumentedZipnetMetricsTest {
                         false,
                         null,
                         Map.of(),
-                        List.of()));
+                        List.of(),
+                        null,
+                        null,
+                        null));
             }
         }
     }

@@ -40,7 +40,8 @@ public final class ModelEvaluation {
                 changes.accept(incident);
             }
         };
-        agent = new ReplayedAgent(List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null), now);
+        agent = new ReplayedAgent(
+                List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null, null), now);
         Optional.ofNullable(resolved).ifPresent(agent::resume);
         cluster.resume(seed);
         agent.resume(seed, now);

@@ -49,6 +49,19 @@ public final class RecordedLooks {
             @Nullable ProbeResult probe,
             Map<String, JsonResponse> responses) {
         return new RecordedLook(
-                line, askedAt, answeredAt, member, failure, status, body, extra, probe, responses, List.of());
+                line,
+                askedAt,
+                answeredAt,
+                member,
+                failure,
+                status,
+                body,
+                extra,
+                probe,
+                responses,
+                List.of(),
+                null,
+                null,
+                null);
     }
 }

@@ -251,7 +251,20 @@ class RestartProofTest {
                     : List.of(Records.clientCheck(ClientCheck.Kind.READ, node.check, now, 0, null));
             if (!node.running || !node.portOpen) {
                 return new RecordedLook(
-                        1, now, now, node.name, ScrapeFailure.REFUSED, 0, "", false, null, Map.of(), checks);
+                        1,
+                        now,
+                        now,
+                        node.name,
+                        ScrapeFailure.REFUSED,
+                        0,
+                        "",
+                        false,
+                        null,
+                        Map.of(),
+                        checks,
+                        null,
+                        null,
+                        null);
             }
             ObjectNode json = JsonNodeFactory.instance
                     .objectNode()
@@ -273,7 +286,10 @@ class RestartProofTest {
                     false,
                     null,
                     Map.of("self", new JsonResponse(200, json, null)),
-                    checks);
+                    checks,
+                    null,
+                    null,
+                    null);
         }
     }
 }

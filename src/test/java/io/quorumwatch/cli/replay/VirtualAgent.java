@@ -27,7 +27,8 @@ public final class VirtualAgent {
                 incidents.add(incident);
             }
         };
-        agent = new ReplayedAgent(List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null), start);
+        agent = new ReplayedAgent(
+                List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null, null), start);
     }
 
     public void scraped(

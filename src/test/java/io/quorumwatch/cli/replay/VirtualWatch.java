@@ -187,7 +187,7 @@ class VirtualWatch {
 
     private ReplayedAgent newAgent() {
         return new ReplayedAgent(
-                List.of(cluster.plan()), maintenance, new ReplayedAgent.Listeners(this::keep, null, null), now);
+                List.of(cluster.plan()), maintenance, new ReplayedAgent.Listeners(this::keep, null, null, null), now);
     }
 
     private void keep(BusMessage message) {
