@@ -43,7 +43,6 @@ public final class Watchers {
             CrossClusterEvaluator crossCluster) {
         tracker = new ClusterStateTracker(clock);
         concerns = perConcern(clock, profileConcerns);
-        concerns.forEach(ConcernWatcher::useSharedState);
         universes = new UniverseWatcher(clock, crossCluster);
         self = new SelfWatcher(clock);
     }
@@ -51,11 +50,11 @@ public final class Watchers {
     private static List<ConcernWatcher> perConcern(
             AgentClock clock, List<Function<WatchPlan, ConcernRule>> profileConcerns) {
         List<ConcernWatcher> watchers = new ArrayList<>(List.of(
-                new LeaderWatcher(clock, List.of()),
-                new BondWatcher(clock, List.of()),
-                new RaftLagWatcher(clock, List.of()),
-                new RoundFinalityTimer(clock, List.of()),
-                new MemberWatcher(clock, List.of())));
+                new LeaderWatcher(clock),
+                new BondWatcher(clock),
+                new RaftLagWatcher(clock),
+                new RoundFinalityTimer(clock),
+                new MemberWatcher(clock)));
         profileConcerns.forEach(rules -> watchers.add(new ProfileWatcher(clock, rules)));
         watchers.add(new ProfileWatcher(clock, plan -> new WatcherRules()));
         return watchers;

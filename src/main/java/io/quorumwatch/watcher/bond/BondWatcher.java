@@ -2,14 +2,12 @@ package io.quorumwatch.watcher.bond;
 
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.watcher.rule.ConcernWatcher;
 import io.quorumwatch.watcher.rule.ProfileRules;
 import io.quorumwatch.watcher.rule.RuleSet;
-import java.util.List;
 
 /**
  * Watches the bonds of each cluster, which are the connections between its members, and the quorum that depends on them.
@@ -19,8 +17,8 @@ import java.util.List;
  */
 public final class BondWatcher extends ConcernWatcher {
 
-    public BondWatcher(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, ProfileRules.with(plan -> rules()));
+    public BondWatcher(AgentClock clock) {
+        super(clock, ProfileRules.with(plan -> rules()));
     }
 
     /** Creates the rules for one cluster. */

@@ -9,7 +9,6 @@ import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.watcher.rule.ConcernWatcher;
 import io.quorumwatch.watcher.rule.ProfileRules;
 import io.quorumwatch.watcher.rule.RuleSet;
-import java.util.List;
 
 /**
  * Watches each cluster's replicated log: who is behind, what has stopped, and whether committed entries are at risk.
@@ -19,8 +18,8 @@ import java.util.List;
  */
 public final class RaftLagWatcher extends ConcernWatcher {
 
-    public RaftLagWatcher(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, ProfileRules.with(RaftLagWatcher::rules));
+    public RaftLagWatcher(AgentClock clock) {
+        super(clock, ProfileRules.with(RaftLagWatcher::rules));
     }
 
     /** Creates the rules for one cluster. */

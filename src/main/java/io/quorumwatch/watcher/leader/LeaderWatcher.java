@@ -9,7 +9,6 @@ import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.watcher.rule.ConcernWatcher;
 import io.quorumwatch.watcher.rule.ProfileRules;
 import io.quorumwatch.watcher.rule.RuleSet;
-import java.util.List;
 
 /**
  * Watches whether each cluster has exactly one lasting leader.
@@ -19,8 +18,8 @@ import java.util.List;
  */
 public final class LeaderWatcher extends ConcernWatcher {
 
-    public LeaderWatcher(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, ProfileRules.with(LeaderWatcher::rules));
+    public LeaderWatcher(AgentClock clock) {
+        super(clock, ProfileRules.with(LeaderWatcher::rules));
     }
 
     /** Creates the rules for one cluster. */

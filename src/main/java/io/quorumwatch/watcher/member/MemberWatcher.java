@@ -3,14 +3,12 @@ package io.quorumwatch.watcher.member;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.watcher.rule.ConcernWatcher;
 import io.quorumwatch.watcher.rule.ProfileRules;
 import io.quorumwatch.watcher.rule.RuleSet;
-import java.util.List;
 
 /**
  * Watches the process of each member, whether or not it belongs to the consensus group.
@@ -20,8 +18,8 @@ import java.util.List;
  */
 public final class MemberWatcher extends ConcernWatcher {
 
-    public MemberWatcher(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, ProfileRules.with(plan -> rules()));
+    public MemberWatcher(AgentClock clock) {
+        super(clock, ProfileRules.with(plan -> rules()));
     }
 
     /** Creates the rules for one cluster. */

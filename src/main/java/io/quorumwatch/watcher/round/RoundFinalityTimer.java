@@ -10,7 +10,6 @@ import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.watcher.rule.ConcernWatcher;
 import io.quorumwatch.watcher.rule.ProfileRules;
 import io.quorumwatch.watcher.rule.RuleSet;
-import java.util.List;
 
 /**
  * Watches whether each cluster that has a round period finalizes its rounds in time.
@@ -21,8 +20,8 @@ import java.util.List;
  */
 public final class RoundFinalityTimer extends ConcernWatcher {
 
-    public RoundFinalityTimer(AgentClock clock, List<WatchPlan> plans) {
-        super(clock, plans, ProfileRules.with(RoundFinalityTimer::rules));
+    public RoundFinalityTimer(AgentClock clock) {
+        super(clock, ProfileRules.with(RoundFinalityTimer::rules));
     }
 
     /** Creates the rules for one cluster. */

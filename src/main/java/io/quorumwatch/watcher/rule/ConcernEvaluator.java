@@ -1,7 +1,6 @@
 package io.quorumwatch.watcher.rule;
 
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.state.ClusterState;
@@ -56,13 +55,6 @@ public final class ConcernEvaluator {
         } else if (firstRound.endsWith(state)) {
             endFirstRound(now);
         }
-    }
-
-    /** For a watcher that derives its own state. */
-    void accept(MemberReading reading, Instant now, long nanos) {
-        judge.read(reading);
-        evaluate(now);
-        reportNewFigures(now, nanos);
     }
 
     public void accept(LogEvent event, Instant now, long nanos) {

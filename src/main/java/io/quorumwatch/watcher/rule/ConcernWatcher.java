@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
-import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.ErrorBarrier;
@@ -19,8 +18,6 @@ import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.LocalChannel;
-import io.quorumwatch.state.TableChange;
-import io.quorumwatch.state.VerdictTable;
 import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.state.WatcherHeartbeat;
 import io.vertx.core.Future;
@@ -37,10 +34,8 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -52,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * {@link ConcernEvaluator}, and wakes it at its next deadline. Every 5 s it sends one heartbeat for all quiet clusters, and one for each
  * other. Without a cluster that has a condition of this concern, it sets no timer.
  *
- * <p>In an agent it reports to the health aggregator. On its own it publishes on {@link Addresses#verdict}.
+ * <p>States arrive on {@link LocalChannel#states}, and verdicts leave for the health aggregator on {@link LocalChannel#UPDATES}.
  */
 public abstract class ConcernWatcher extends VerticleBase {
 
@@ -67,11 +62,9 @@ public abstract class ConcernWatcher extends VerticleBase {
     private Function<WatchPlan, ProfileRules> rules;
     private final Map<String, WatchedCluster> clusters = new HashMap<>();
     private final DeadlineQueue deadlines = new DeadlineQueue();
-    private final List<WatchPlan> initialPlans;
     /** Every watched cluster, including those that have no condition of this concern. */
     private Map<String, WatchPlan> plans = Map.of();
 
-    private boolean sharedState;
     private ErrorBarrier barrier;
     private Consumer<VerdictUpdate> updates = update -> {};
 
@@ -92,12 +85,10 @@ public abstract class ConcernWatcher extends VerticleBase {
 
     /**
      * @param clock the time of deadlines and heartbeats; readings bring their own
-     * @param plans the clusters to judge
      * @param rules makes the rules of this concern for one cluster
      */
-    protected ConcernWatcher(AgentClock clock, List<WatchPlan> plans, Function<WatchPlan, ProfileRules> rules) {
+    protected ConcernWatcher(AgentClock clock, Function<WatchPlan, ProfileRules> rules) {
         this.clock = clock;
-        this.initialPlans = List.copyOf(plans);
         this.rules = rules;
         barrier = new ErrorBarrier(clock::nanos);
     }
@@ -105,14 +96,6 @@ public abstract class ConcernWatcher extends VerticleBase {
     /** For the agent's own use: reports internal errors to its barrier, instead of only logging them. Call it before deployment. */
     public final void useBarrier(ErrorBarrier shared) {
         barrier = shared;
-    }
-
-    /**
-     * Makes this watcher use the states that a {@link io.quorumwatch.state.ClusterStateTracker} publishes, instead of deriving its own from
-     * the readings. Call it before deployment.
-     */
-    public final void useSharedState() {
-        sharedState = true;
     }
 
     /** For the agent's own use: also evaluates these stateless rules, if they are of this watcher's concern. Call it before deployment. */
@@ -135,7 +118,7 @@ public abstract class ConcernWatcher extends VerticleBase {
         alive = LocalChannel.HEARTBEATS.publisher(vertx.eventBus());
         deadlines.start(Timers.of(vertx), clock, this::ring);
         doubts = vertx.eventBus().localConsumer(Addresses.DOUBT, message -> doubt(message.body()));
-        return change(initialPlans);
+        return doubts.completion();
     }
 
     @Override
@@ -226,9 +209,6 @@ public abstract class ConcernWatcher extends VerticleBase {
     /** The heartbeat names only clusters that were evaluated, so one whose evaluation throws turns stale like that of a stopped watcher. */
     private Future<Void> heartbeat() {
         Iterator<WatchedCluster> all = List.copyOf(clusters.values()).iterator();
-        if (!sharedState) {
-            return evaluateInBatches(all, ConcernEvaluator::heartbeat);
-        }
         Map<Concern, Set<String>> quiet = new EnumMap<>(Concern.class);
         return evaluateInBatches(all, (evaluator, now) -> {
                     Set<String> names = quiet.computeIfAbsent(evaluator.judge().concern(), concern -> new HashSet<>());
@@ -269,48 +249,26 @@ public abstract class ConcernWatcher extends VerticleBase {
     private WatchedCluster listen(WatchPlan plan, ConcernJudge judge) {
         EventBus bus = vertx.eventBus();
         String name = plan.watched();
-        WatchedCluster watched = new WatchedCluster(
-                sharedState
-                        ? new ConcernEvaluator(judge, clock.nanos(), updates).afterFirstRound()
-                        : new ConcernEvaluator(judge, clock.nanos(), standalone(name)));
-        watched.keep(
-                sharedState
-                        ? LocalChannel.states(name)
-                                .subscribe(
-                                        bus,
-                                        round -> round.states().forEach(state -> read(name, state.reading(), state)))
-                        : bus.<MemberReading>localConsumer(
-                                Addresses.reading(name), message -> read(name, message.body(), null)));
+        WatchedCluster watched =
+                new WatchedCluster(new ConcernEvaluator(judge, clock.nanos(), updates).afterFirstRound());
+        watched.keep(LocalChannel.states(name)
+                .subscribe(bus, round -> round.states().forEach(state -> read(name, state))));
         if (judge.hearsEvents()) {
             watched.keep(bus.<LogEvent>localConsumer(Addresses.event(name), message -> hear(name, message.body())));
         }
         return watched;
     }
 
-    /** Without a health aggregator, the watcher keeps the table from which verdicts are repeated. */
-    private Consumer<VerdictUpdate> standalone(String cluster) {
-        AtomicReference<VerdictTable> table = new AtomicReference<>(VerdictTable.EMPTY);
-        return update -> {
-            TableChange change = TableChange.applying(update, Objects.requireNonNull(table.get()));
-            table.set(change.after());
-            change.published()
-                    .forEachRemaining(verdict -> vertx.eventBus().publish(Addresses.verdict(cluster), verdict));
-        };
-    }
-
-    private void read(String cluster, MemberReading reading, @Nullable ClusterState shared) {
+    private void read(String cluster, ClusterState state) {
+        Instant answeredAt = state.reading().answeredAt();
         WatchedCluster watched = clusters.get(cluster);
         Instant wall = now();
-        if (watched == null || !isComparable(reading.answeredAt(), wall)) {
+        if (watched == null || !isComparable(answeredAt, wall)) {
             return;
         }
         // A reading is a little older than the clock when it has waited for this loop, but never younger.
-        Instant now = Instants.later(wall, reading.answeredAt());
-        if (shared == null) {
-            run(watched, (evaluator, at) -> evaluator.accept(reading, at, clock.nanos()), now);
-        } else {
-            run(watched, (evaluator, at) -> evaluator.accept(shared, at, clock.nanos()), now);
-        }
+        Instant now = Instants.later(wall, answeredAt);
+        run(watched, (evaluator, at) -> evaluator.accept(state, at, clock.nanos()), now);
     }
 
     private void hear(String cluster, LogEvent event) {

@@ -14,6 +14,9 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ThresholdOverride;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.state.ClusterStateTracker;
+import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.VerdictUpdate;
 import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
@@ -57,7 +60,8 @@ class ConcernWatcherVertxTest {
     private final BlockingQueue<Verdict> ends = new LinkedBlockingQueue<>();
     private WatchPlan plan = plan(Map.of());
     private final MovedClock clock = new MovedClock();
-    private final RoundFinalityTimer timer = new RoundFinalityTimer(clock, List.of(plan));
+    private final RoundFinalityTimer timer = new RoundFinalityTimer(clock);
+    private final ClusterStateTracker tracker = new ClusterStateTracker(clock);
     private final Queue<Verdict> said = new ConcurrentLinkedQueue<>();
     private Vertx vertx;
     private long looks;
@@ -99,15 +103,19 @@ class ConcernWatcherVertxTest {
     void deploy(Vertx started) throws Exception {
         vertx = started;
         BusCodec.registerAll(vertx.eventBus());
-        vertx.eventBus().<Verdict>localConsumer(Addresses.verdict("acme"), message -> {
-            if (message.body() == END_OF_LOOK) {
-                ends.add(message.body());
-            } else if (message.body().condition().equals("round-stall")) {
-                said.add(message.body());
-            }
-        });
-        assertThat(vertx.deployVerticle(timer).await(Waiting.SECONDS, TimeUnit.SECONDS))
-                .isNotEmpty();
+        var unused = LocalChannel.UPDATES.subscribe(
+                vertx.eventBus(), update -> update.verdicts().forEach(this::keep));
+        Waiting.await(vertx.deployVerticle(tracker));
+        Waiting.await(vertx.deployVerticle(timer));
+        judged();
+    }
+
+    private void keep(Verdict verdict) {
+        if (verdict == END_OF_LOOK) {
+            ends.add(verdict);
+        } else if (verdict.condition().equals("round-stall")) {
+            said.add(verdict);
+        }
     }
 
     /** A look at each member, a second after the last; a round every third second where there are rounds. */
@@ -153,9 +161,12 @@ class ConcernWatcherVertxTest {
 
     /** Its context has done what was asked of it before, and what it said has been heard. */
     private void judged() throws Exception {
+        Waiting.await(tracker.watch(List.of(plan)));
         assertThat(timer.watch(List.of(plan)).await(Waiting.SECONDS, TimeUnit.SECONDS))
                 .isNull();
-        vertx.eventBus().publish(Addresses.verdict("acme"), END_OF_LOOK);
+        LocalChannel.UPDATES
+                .publisher(vertx.eventBus())
+                .accept(VerdictUpdate.of(VerdictUpdate.Kind.CHANGES, END_OF_LOOK));
         assertThat(ends.poll(Waiting.SECONDS, TimeUnit.SECONDS)).isNotNull();
     }
 
