@@ -100,7 +100,7 @@ public final class CaseFile {
                 fact.members().stream()
                         .filter(stopped::contains)
                         .flatMap(name -> Stream.ofNullable(members.get(name)))
-                        .forEach(member -> member.restoreStop(fact.since()));
+                        .forEach(member -> member.notes().restoreStop(fact.since()));
             }
         }
     }
@@ -153,7 +153,7 @@ public final class CaseFile {
         if (member == null || !reading.equals(member.observed().latest())) {
             return changed;
         }
-        member.scraped(reading);
+        member.notes().scraped(reading, member);
         if (member.inCommittee()) {
             beginning.look(this, reading.answeredAt());
             missingEdges.look(committee, reading.answeredAt());
@@ -178,9 +178,9 @@ public final class CaseFile {
         ObservedMember peer = named == null ? null : state().resolve(named);
         MemberCase other = peer == null ? null : members.get(peer.name());
         boolean aboutOther = other != null && other != member && LastEvents.aboutPeer(event.kind());
-        member.hear(event, other == null ? named : other.name(), aboutOther);
+        member.notes().hear(event, other == null ? named : other.name(), aboutOther);
         if (other != null && aboutOther) {
-            other.mentioned(event);
+            other.notes().mentioned(event);
         } else if (event.kind() == EventKind.RIVAL_LEADER) {
             beginning.rivals(event.at());
         }

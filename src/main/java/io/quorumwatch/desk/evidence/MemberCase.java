@@ -1,9 +1,7 @@
 package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.EventKind;
-import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.bus.MemberStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.Instants;
@@ -20,8 +18,6 @@ import io.quorumwatch.state.picture.LinkState;
 import io.quorumwatch.state.picture.Presence;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The evidence about one member: a view of its {@link MemberHistory}, and the latest log events by or about it. */
@@ -29,69 +25,12 @@ public final class MemberCase {
 
     private final ClusterHistory cluster;
     private final MemberHistory history;
-    private final LastEvents events = new LastEvents();
-    private final LogWitness log = new LogWitness();
-    private boolean loggedUpBeforeScrape;
-    private boolean seenByEarlierAgent;
-    private boolean fenced;
-    private @Nullable String listedAddress;
-    private @Nullable Instant movedAt;
-
-    /** Since when an earlier agent saw it refuse connections; null once a scrape has had another result. */
-    private @Nullable Instant refusingSince;
+    private final MemberNotes notes;
 
     MemberCase(ClusterHistory cluster, MemberHistory history) {
         this.cluster = cluster;
         this.history = history;
-    }
-
-    void restoreStop(@Nullable Instant since) {
-        seenByEarlierAgent = true;
-        refusingSince = since;
-    }
-
-    /** Relates the log to a scrape that the history already contains. */
-    void scraped(MemberReading reading) {
-        fenced &= !reading.seen();
-        trackAddress(reading);
-        if (refusingSince != null && !gone()) {
-            refusingSince = null;
-        }
-        loggedUpBeforeScrape |= events.saidUpBefore(reading.askedAt());
-        double before = cluster.picture().links().previousReportOf(name()).count();
-        double links = links().count();
-        if (!Double.isNaN(links) && (reading.restarted() || (!Double.isNaN(before) && links != before))) {
-            log.shouldTell(reading.answeredAt());
-        }
-    }
-
-    /**
-     * Records an event of the member's own log.
-     *
-     * @param peer the peer that the line names, by its configured name if that is known
-     * @param aboutOther whether the line is about that peer, another member
-     * @hidden
-     */
-    public void hear(LogEvent event, @Nullable String peer, boolean aboutOther) {
-        boolean ownClockOrImage = event.kind() == EventKind.IMAGE_REFUSED || event.kind() == EventKind.CLOCK_OFF;
-        if (!aboutOther && (ownClockOrImage || !LastEvents.aboutPeer(event.kind()))) {
-            events.note(event);
-        }
-        log.hear(event);
-        history.accept(event);
-        if (event.kind() == EventKind.REFUSED_BY_PEER) {
-            history.refusals().add(event.at(), peer);
-        }
-    }
-
-    /** Records an event about this member in another member's log. */
-    void mentioned(LogEvent event) {
-        events.note(event);
-        switch (event.kind()) {
-            case PEER_REFUSED, TICKET_EXPIRED, SECRET_REFUSED ->
-                history.refusals().add(event.at(), event.member());
-            default -> {}
-        }
+        notes = new MemberNotes(history);
     }
 
     /**
@@ -100,26 +39,12 @@ public final class MemberCase {
      * @hidden
      */
     public void markFenced() {
-        fenced = true;
+        notes.markFenced();
     }
 
     /** Whether no step may simply start it. A member that last ran as a cluster of its own would do so again. */
     public boolean isFenced() {
-        return fenced || observed().isAlone();
-    }
-
-    private void trackAddress(MemberReading reading) {
-        List<MemberStatus.Peer> peers =
-                Objects.requireNonNullElse(reading.status().members(), List.of());
-        String address = reading.status().attributes().get("address");
-        for (int i = 0; address == null && i < peers.size(); i++) {
-            address =
-                    peers.get(i).id().equals(reading.identity()) ? peers.get(i).peerUrl() : null;
-        }
-        if (address != null && !address.equals(listedAddress)) {
-            movedAt = listedAddress == null ? null : reading.answeredAt();
-            listedAddress = address;
-        }
+        return notes.isFenced() || observed().isAlone();
     }
 
     /**
@@ -128,7 +53,7 @@ public final class MemberCase {
      * @hidden
      */
     public @Nullable String addressChangedSince(Instant time) {
-        return movedAt == null || movedAt.isBefore(time) ? null : listedAddress;
+        return notes.addressChangedSince(time);
     }
 
     /**
@@ -138,6 +63,10 @@ public final class MemberCase {
      */
     public MemberHistory history() {
         return history;
+    }
+
+    MemberNotes notes() {
+        return notes;
     }
 
     ObservedMember observed() {
@@ -243,6 +172,7 @@ public final class MemberCase {
      * @hidden
      */
     public @Nullable Instant sameFailureSince() {
+        Instant refusingSince = notes.refusingSince();
         return refusingSince != null ? refusingSince : history.outage().since();
     }
 
@@ -272,14 +202,15 @@ public final class MemberCase {
      * @hidden
      */
     public boolean everStarted() {
-        return page() != null || seenByEarlierAgent || loggedUpBeforeScrape || (!looked() && events.saidUp());
+        return page() != null || notes.isKnownToHaveRun() || (!looked() && events().saidUp());
     }
 
     /** Whether the current process has responded or logged its start. */
     public boolean seenUp() {
         Connectivity connectivity = observed().connectivity();
         Instant refused = connectivity.refusedAt();
-        return connectivity.respondedSinceRefusal() || (refused == null ? everStarted() : events.saidUpSince(refused));
+        return connectivity.respondedSinceRefusal()
+                || (refused == null ? everStarted() : events().saidUpSince(refused));
     }
 
     /**
@@ -375,9 +306,9 @@ public final class MemberCase {
 
     /** Whether such an event was logged within this period, and its peers have not accepted the member since. */
     public boolean saidSincePeace(EventKind kind, Instant now, Duration within) {
-        Instant at = events.last(kind);
+        Instant at = events().last(kind);
         return at != null
-                && events.recently(kind, now, within)
+                && events().recently(kind, now, within)
                 && !history.refusals().isSettledSince(at);
     }
 
@@ -409,7 +340,7 @@ public final class MemberCase {
         Instant since = outsideSince();
         return since != null
                 && !now.isBefore(since.plus(length))
-                && !events.showPart(connectivity().refusedAt());
+                && !events().showPart(connectivity().refusedAt());
     }
 
     /**
@@ -418,7 +349,7 @@ public final class MemberCase {
      * @hidden
      */
     public LastEvents events() {
-        return events;
+        return notes.events();
     }
 
     /**
@@ -441,7 +372,7 @@ public final class MemberCase {
      * @hidden
      */
     public LogWitness log() {
-        return log;
+        return notes.log();
     }
 
     /**
