@@ -58,7 +58,7 @@ public record Contribution(
         Serving serving = state.serving(member.name(), now);
         Serving.Reason reason = serving.reason();
         Kind kind = reason == null
-                ? member.up() && !quorum.failsClients(member) ? Kind.SERVES : Kind.UNKNOWN
+                ? member.up() && !quorum.fitness().failsClients(member) ? Kind.SERVES : Kind.UNKNOWN
                 : switch (reason) {
                     case LEARNER -> Kind.SERVES;
                     case UNHEALTHY, LAGGING ->
@@ -97,7 +97,7 @@ public record Contribution(
     /** A member whose port is closed or blocked may still be connected to its peers. */
     private static boolean isGone(ClusterState state, ObservedMember member, RestartQuorum quorum, Instant now) {
         return member.reachability(now) == Reachability.REFUSED
-                ? quorum.targetIsDown() && quorum.doubtThatTargetIsDown() == null
+                ? quorum.stopEvidence().targetIsDown() && quorum.stopEvidence().doubtThatTargetIsDown() == null
                 : state.members().stream().noneMatch(peer -> peer.up() && Objects.equals(peer.linkTo(member), true));
     }
 }

@@ -48,7 +48,7 @@ record LostMember(
         if (quorum.connected(staying) < quorum.majority() || otherLeaders() != 1) {
             return Optional.empty();
         }
-        Instant confirmedAt = quorum.targetFailureConfirmedAt();
+        Instant confirmedAt = quorum.fitness().targetFailureConfirmedAt();
         boolean failed = !now.isBefore(confirmedAt)
                 || (diagnosed && conditions.roundsAreStalled() && target.up() && !confirmedAt.equals(Instant.MAX));
         if (quorum.unreliable().isEmpty() && (failed || isHidden())) {

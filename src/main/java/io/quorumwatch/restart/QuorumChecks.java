@@ -92,8 +92,8 @@ final class QuorumChecks {
 
     /** A voter with a cluster of its own never catches up, so its condition is the better reason. */
     private Optional<RestartAdvice> checkCluster() {
-        Predicate<ObservedMember> behind =
-                voter -> quorum.role(voter) == MemberState.BOOTING || quorum.role(voter) == MemberState.CATCHING_UP;
+        Predicate<ObservedMember> behind = voter -> quorum.fitness().role(voter) == MemberState.BOOTING
+                || quorum.fitness().role(voter) == MemberState.CATCHING_UP;
         return composer.refuse(Reason.NOT_CAUGHT_UP, restart.voters(behind.and(voter -> !voter.isAlone())))
                 .or(() -> checkRejoin(new SilentFollowerLinks(state, now)::explain))
                 .or(() -> composer.refuse(Reason.NOT_CAUGHT_UP, restart.voters(behind)));
@@ -117,7 +117,8 @@ final class QuorumChecks {
         }
         return composer.refuse(
                         Reason.NOT_SERVING,
-                        restart.voters(voter -> !voter.equals(target) && quorum.failsClients(voter)))
+                        restart.voters(voter ->
+                                !voter.equals(target) && quorum.fitness().failsClients(voter)))
                 .or(() -> SilentFollowerLinks.refusal(target, quorum)
                         .map(message -> composer.advice(Reason.MAJORITY_AT_RISK, List.of(target.name()), message)))
                 .or(() -> composer.refuse(
@@ -126,7 +127,7 @@ final class QuorumChecks {
                 .or(this::checkRoles)
                 // This includes the target, whose restart would erase its history, also of a dropout that has only
                 // begun.
-                .or(() -> composer.refuse(Reason.UNSTABLE, restart.voters(quorum::blocksRoutineRestart)))
+                .or(() -> composer.refuse(Reason.UNSTABLE, restart.voters(quorum.fitness()::blocksRoutineRestart)))
                 .or(() -> composer.refuse(
                         Reason.STALE, target.up() || target.stopped() ? List.of() : List.of(target.name())));
     }

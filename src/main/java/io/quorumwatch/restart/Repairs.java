@@ -54,7 +54,8 @@ record Repairs(
     }
 
     private boolean mayRun(Repair repair) {
-        if (Cause.MEMBER_FROZEN.equals(repair.cause()) && now.isBefore(quorum.targetFailureConfirmedAt())) {
+        if (Cause.MEMBER_FROZEN.equals(repair.cause())
+                && now.isBefore(quorum.fitness().targetFailureConfirmedAt())) {
             // A member that has just resumed needs no restart.
             return false;
         }
@@ -63,7 +64,8 @@ record Repairs(
         boolean stopsService = state.plan().serviceNeeds().everyMember() && hasProvenFault();
         return (state.service(now).fails() || conditions.roundsAreStalled() || stopsService)
                 && quorum.voters().stream()
-                        .allMatch(voter -> voter.up() && (mayBoot || quorum.role(voter) != MemberState.BOOTING));
+                        .allMatch(voter ->
+                                voter.up() && (mayBoot || quorum.fitness().role(voter) != MemberState.BOOTING));
     }
 
     boolean explains(Verdict verdict) {
@@ -115,7 +117,7 @@ record Repairs(
                 && state.service(now).fails()
                 && state.leaders(now).isEmpty()
                 && state.picture(now).presence(target.name()).isGone()
-                && !now.isBefore(quorum.targetFailureConfirmedAt());
+                && !now.isBefore(quorum.fitness().targetFailureConfirmedAt());
     }
 
     /** Only another restart undoes a bad change. A voter that does not respond would explain the outage without one. */
@@ -127,7 +129,7 @@ record Repairs(
                 && startedAt != null
                 && downSince != null
                 && startedAt.isAfter(downSince.minus(ROLLOUT))
-                && !now.isBefore(Instants.later(startedAt, downSince).plus(RestartQuorum.LASTING_FAILURE))
+                && !now.isBefore(Instants.later(startedAt, downSince).plus(MemberFitness.LASTING_FAILURE))
                 && state.leaders(now).isEmpty()
                 && quorum.voters().stream().filter(ObservedMember::up).count() >= quorum.votes();
     }
@@ -173,9 +175,10 @@ record Repairs(
     private boolean failsBesideAServingLeader() {
         ObservedMember leader = state.soleLeader(now);
         return leader != null
-                && !now.isBefore(quorum.targetFailureConfirmedAt())
+                && !now.isBefore(quorum.fitness().targetFailureConfirmedAt())
                 && quorum.serving().contains(leader)
                 && target.current(Signal.COMMIT_INDEX) <= leader.current(Signal.COMMIT_INDEX)
-                && quorum.voters().stream().allMatch(voter -> voter.up() && quorum.role(voter) != MemberState.BOOTING);
+                && quorum.voters().stream()
+                        .allMatch(voter -> voter.up() && quorum.fitness().role(voter) != MemberState.BOOTING);
     }
 }

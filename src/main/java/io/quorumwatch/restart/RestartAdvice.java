@@ -182,7 +182,7 @@ public record RestartAdvice(
                 && state.members().stream()
                         .filter(member ->
                                 member.up() && state.serving(member.name(), now).serves())
-                        .anyMatch(member -> new RestartQuorum(state, conditions, member, now).isBehind(member));
+                        .anyMatch(member -> new MemberFitness(state, conditions, member, now).isBehind(member));
     }
 
     RestartAdvice endingByItself() {

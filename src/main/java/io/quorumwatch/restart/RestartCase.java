@@ -74,7 +74,7 @@ record RestartCase(
     boolean needsRestart() {
         Serving.Reason fault = state.serving(target.name(), now).reason();
         return (fault != null && fault.isOwnFault() && fault != Serving.Reason.CUT_OFF)
-                || RestartQuorum.failedToStart(target)
+                || MemberFitness.failedToStart(target)
                 || !permitting.isEmpty()
                 || repairs.needed().isPresent();
     }

@@ -213,10 +213,10 @@ final class RestartCheck {
     }
 
     private Optional<RestartAdvice> checkDown(Instant notBefore) {
-        if (quorum.doubtThatTargetIsDown() != null) {
+        if (quorum.stopEvidence().doubtThatTargetIsDown() != null) {
             return composer.refuse(Reason.MAY_BE_RUNNING, List.of(target.name()));
         }
-        if (!quorum.targetIsDown() || isStale(target, notBefore)) {
+        if (!quorum.stopEvidence().targetIsDown() || isStale(target, notBefore)) {
             return Optional.empty();
         }
         return new FullDatabase(restart, composer)

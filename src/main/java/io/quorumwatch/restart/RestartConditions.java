@@ -50,7 +50,7 @@ final class RestartConditions {
                 verdict -> (verdict.firing() && verdict.severity() != Severity.INFO)
                         || (VITAL.contains(verdict.concern())
                                 && verdict.state() == VerdictState.PENDING
-                                && plan.firesBy(verdict, now.plus(Timing.SOON))));
+                                && plan.periods().firesBy(verdict, now.plus(Timing.SOON))));
     }
 
     List<Verdict> unknown(String member, Predicate<Verdict> tolerated) {

@@ -26,7 +26,7 @@ record RestartCost(ClusterState state, ObservedMember target, RestartQuorum quor
     /** Whether it is the only one of several replicas that responds. The others' disks may be gone, unless one keeps starting. */
     boolean holdsLastCopy() {
         List<ObservedMember> present = quorum.replicas().stream()
-                .filter(member -> member.up() || quorum.startsWithin(member, Duration.ofMinutes(1)) > 1)
+                .filter(member -> member.up() || quorum.fitness().startsWithin(member, Duration.ofMinutes(1)) > 1)
                 .toList();
         return quorum.votes() > 1 && target.up() && present.equals(List.of(target));
     }

@@ -85,7 +85,7 @@ final class RestartText {
                                 : " does not respond. If it hangs, a restart can recover it.");
             case MAY_BE_RUNNING ->
                 target.name() + " refuses the agent's connections, but may be running: "
-                        + render(Objects.requireNonNull(quorum.doubtThatTargetIsDown()))
+                        + render(Objects.requireNonNull(quorum.stopEvidence().doubtThatTargetIsDown()))
                         + ". Check its process and its monitoring port. If it is stopped, starting it is safe.";
             case RESTART_UNDER_WAY ->
                 "Members restart one at a time, and " + blocking.get(0) + " has just stopped or is starting.";
@@ -217,7 +217,7 @@ final class RestartText {
     /** A member that is cut off may still answer reads. */
     private String failure() {
         Serving serving = state.serving(target.name(), now);
-        if (RestartQuorum.failedToStart(target)) {
+        if (MemberFitness.failedToStart(target)) {
             return target.name() + " serves no clients (failed to start)";
         }
         return target.name()
@@ -227,17 +227,17 @@ final class RestartText {
     }
 
     private String notCaughtUp(ObservedMember member) {
-        if (RestartQuorum.failedToStart(member)) {
+        if (MemberFitness.failedToStart(member)) {
             return member.name() + " has failed to start. Read its log, and fix the cause.";
         }
         return member.name()
-                + (quorum.role(member) == MemberState.BOOTING
+                + (quorum.fitness().role(member) == MemberState.BOOTING
                         ? " does not serve yet."
                         : render(" is behind the {term:leader}."));
     }
 
     private String briefFailure() {
-        Instant confirmed = quorum.targetFailureConfirmedAt();
+        Instant confirmed = quorum.fitness().targetFailureConfirmedAt();
         return now.isBefore(confirmed) && !confirmed.equals(Instant.MAX)
                 ? " " + target.name() + " has only just failed; if that lasts, ask again after "
                         + confirmed.truncatedTo(ChronoUnit.SECONDS) + "."
@@ -323,8 +323,8 @@ final class RestartText {
 
     private String symptom(ObservedMember member) {
         Serving serving = state.serving(member.name(), now);
-        String symptom = RestartQuorum.symptom(member);
-        if (symptom == null && quorum.stoppedReplicating(member)) {
+        String symptom = MemberFitness.symptom(member);
+        if (symptom == null && quorum.fitness().stoppedReplicating(member)) {
             symptom = "it receives no entries";
         }
         return serving.fails() || symptom == null ? serving.label() : symptom;
@@ -334,7 +334,7 @@ final class RestartText {
         return names.stream().anyMatch(name -> state.stability(name).interrupted())
                 ? "it has recovered and stayed stable"
                 : members(names).stream()
-                        .map(quorum::blocksRoutineRestartUntil)
+                        .map(quorum.fitness()::blocksRoutineRestartUntil)
                         .max(Comparator.naturalOrder())
                         .orElseThrow()
                         .truncatedTo(ChronoUnit.SECONDS)

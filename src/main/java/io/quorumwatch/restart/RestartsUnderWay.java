@@ -34,7 +34,7 @@ record RestartsUnderWay(ClusterState state, ObservedMember target, RestartQuorum
 
     /** Whether its process has ended soon after a start. Such restarts would hardly leave a turn for another member. */
     private boolean isCrashLooping(ObservedMember peer) {
-        return quorum.startsWithin(peer, LIMIT) > (peer.up() ? 1 : 0);
+        return quorum.fitness().startsWithin(peer, LIMIT) > (peer.up() ? 1 : 0);
     }
 
     private boolean isRestarting(ObservedMember peer) {
@@ -85,6 +85,7 @@ record RestartsUnderWay(ClusterState state, ObservedMember target, RestartQuorum
                 && state.leaders(now).isEmpty()
                 && peer.up()
                 && startedAt != null
-                && now.isBefore(startedAt.plus(state.plan().electionAllowance().multipliedBy(2)));
+                && now.isBefore(startedAt.plus(
+                        state.plan().periods().electionAllowance().multipliedBy(2)));
     }
 }
