@@ -42,6 +42,6 @@ public record Cadence(Duration interval, Duration usual, Duration electionTime) 
 
     /** {@link WatchPlan#staleAfter()} at the usual interval. */
     public Duration usuallyStaleAfter() {
-        return WatchPlan.staleAfter(usual);
+        return Periods.staleAfter(usual);
     }
 }

@@ -1,21 +1,17 @@
 package io.quorumwatch.catalogue;
 
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ThresholdOverride;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,46 +24,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchPlan {
 
-    /** A page older than this many poll periods no longer says how things are ... */
-    private static final int STALE_PERIODS = 3;
-
-    /** ... but a fast poll does not make a member stale sooner than this. */
-    private static final Duration LEAST_STALE = Duration.ofSeconds(3);
-
-    /**
-     * How long members may take to join unless a configuration says otherwise: the hold of {@code member-booting}.
-     *
-     * @hidden
-     */
-    public static final Duration BOOTS_WITHIN = Duration.ofMinutes(2);
-
-    /**
-     * Internal: the default page period of {@code cluster-not-ready}.
-     *
-     * @hidden
-     */
-    public static final Duration DEFAULT_OUTAGE_PERIOD =
-            Objects.requireNonNull(Condition.CLUSTER_NOT_READY.page()).fixed();
-
-    private static final String EXPECTED_CLIENTS = "expected-clients";
-
-    /** The universe of clusters that do not say another: the library's own (facts/mosaik.md 1). */
-    private static final String USUAL_UNIVERSE = "b82b6f3b4a";
-
     private final String watched;
     private final ClusterTerms terms;
     private final List<MemberConfig> members;
     private final Set<String> committee;
     private final boolean critical;
-    private final int minParticipants;
-    private final double expectedClients;
-    private final double broadcastBytes;
+    private final RoundParameters rounds;
     private final ClusterConfig cluster;
     private final Thresholds thresholds;
     private final Set<ConditionSpec> judged;
     private final Duration staleAfter;
     private final Cadence cadence;
     private final ServiceNeeds serviceNeeds;
+    private final Periods periods;
 
     private final boolean hasApi;
 
@@ -83,18 +52,17 @@ public final class WatchPlan {
         this.members = cluster.members();
         this.committee = committee;
         this.critical = cluster.critical();
-        this.minParticipants = Math.toIntExact(cluster.parameters().number("min-participants", 0));
-        this.expectedClients = numberOrUnknown(cluster, EXPECTED_CLIENTS);
-        this.broadcastBytes = numberOrUnknown(cluster, "broadcast-bytes");
+        this.rounds = RoundParameters.of(cluster.parameters());
         this.cluster = cluster;
         this.thresholds = thresholds;
         this.judged = Collections.unmodifiableSet(judged);
-        this.staleAfter = staleAfter(terms.pollEvery());
+        this.staleAfter = Periods.staleAfter(terms.pollEvery());
         this.cadence = Cadence.of(
                 terms.pollEvery(),
                 thresholds.catalogue(),
                 thresholds.unextended(Condition.LEADER_ABSENT, cluster, terms));
-        this.serviceNeeds = resolveServiceNeeds();
+        this.serviceNeeds = EnabledConditions.serviceNeeds(judged, thresholds.catalogue());
+        this.periods = new Periods(this, thresholds);
     }
 
     /**
@@ -133,15 +101,7 @@ public final class WatchPlan {
         }
         ClusterTerms terms = terms(cluster, committee.size());
         Thresholds thresholds = Thresholds.of(cluster, terms, Catalogue.of(profile));
-        boolean agent = cluster.name().equals(ClusterConfig.AGENT);
-        Set<ConditionSpec> judged = new LinkedHashSet<>();
-        for (ConditionSpec condition : thresholds.conditions()) {
-            if (isExpected(condition, cluster, terms)
-                    && condition.aboutTheAgent() == agent
-                    && condition != Condition.UNIVERSE_INCIDENT) {
-                judged.add(condition);
-            }
-        }
+        Set<ConditionSpec> judged = EnabledConditions.of(cluster, terms, thresholds);
         return new WatchPlan(cluster, Set.copyOf(committee), thresholds, judged, true);
     }
 
@@ -167,28 +127,6 @@ public final class WatchPlan {
         return ClusterTerms.of(cluster, cluster.parameters().committeeSize(voters));
     }
 
-    /** Some conditions mean nothing without their parameter. */
-    private static boolean isExpected(ConditionSpec condition, ClusterConfig cluster, ClusterTerms terms) {
-        if (condition == Condition.ROUND_STALL || condition == Condition.ROUND_SLOW) {
-            return terms.expectsRounds();
-        }
-        return condition != Condition.CLIENTS_MISSING || expectsClients(cluster);
-    }
-
-    private static boolean expectsClients(ClusterConfig cluster) {
-        return cluster.parameters().number(EXPECTED_CLIENTS, -1) >= 0;
-    }
-
-    private static double numberOrUnknown(ClusterConfig cluster, String parameter) {
-        long number = cluster.parameters().number(parameter, -1);
-        return number < 0 ? Double.NaN : number;
-    }
-
-    private static String universe(ClusterConfig cluster) {
-        String network = cluster.parameters().text("network");
-        return network == null ? USUAL_UNIVERSE : network;
-    }
-
     /**
      * Whether the other plan judges the same conditions of the same cluster by the same limits: at most with other members and other holds.
      * Who judges by one can go on by the other, and forgets nothing.
@@ -205,11 +143,8 @@ public final class WatchPlan {
                 && limits(cluster).equals(limits(next));
     }
 
-    /** Registered watchers come and go without disturbing the rules, which keep no state for them. */
     private Set<ConditionSpec> ofProfile() {
-        Set<ConditionSpec> conditions = new HashSet<>(judged);
-        catalogue().registered().forEach(conditions::remove);
-        return conditions;
+        return EnabledConditions.withoutRegistered(judged, catalogue());
     }
 
     private static Map<String, Double> limits(ClusterConfig cluster) {
@@ -240,16 +175,6 @@ public final class WatchPlan {
         return Arrays.stream(subject.split("->", 2))
                 .allMatch(name ->
                         members.stream().anyMatch(member -> member.name().equals(name)));
-    }
-
-    /**
-     * Whether any member is looked at in one of these places; true also of a cluster whose members are not known yet.
-     *
-     * @hidden
-     */
-    public boolean anyIn(Set<String> places) {
-        Set<String> own = addresses();
-        return own.isEmpty() || places.isEmpty() || own.stream().anyMatch(places::contains);
     }
 
     /**
@@ -323,7 +248,7 @@ public final class WatchPlan {
 
     /** The fewest clients for which the leader opens a round; 0 where that is not known. */
     public int minParticipants() {
-        return minParticipants;
+        return rounds.minParticipants();
     }
 
     /**
@@ -332,22 +257,22 @@ public final class WatchPlan {
      * @hidden
      */
     public boolean expectsParticipants() {
-        return expectedClients != 0;
+        return rounds.expectedClients() != 0;
     }
 
     /** How many clients were launched; {@code NaN} where nobody has said. */
     public double expectedClients() {
-        return expectedClients;
+        return rounds.expectedClients();
     }
 
     /** The length of a round's broadcast vector, {@code B} in the documents; {@code NaN} where that is not known. */
     public double broadcastBytes() {
-        return broadcastBytes;
+        return rounds.broadcastBytes();
     }
 
     /** The universe that the cluster lives in, perhaps beside others; null for a kind of system that has none. */
     public @Nullable String universe() {
-        return knowsUniverses() ? universe(cluster) : null;
+        return knowsUniverses() ? rounds.universe() : null;
     }
 
     private boolean knowsUniverses() {
@@ -388,17 +313,6 @@ public final class WatchPlan {
      */
     public @Nullable Timing timing(ConditionSpec condition) {
         return judged.contains(condition) ? thresholds.timing(condition) : null;
-    }
-
-    /**
-     * Whether what is pending will have fired by then, when it stays true.
-     *
-     * @hidden
-     */
-    public boolean firesBy(Verdict pending, Instant time) {
-        ConditionSpec condition = condition(pending.condition());
-        Timing timing = condition == null ? null : timing(condition);
-        return timing != null && !pending.since().plus(timing.first()).isAfter(time);
     }
 
     /**
@@ -454,23 +368,6 @@ public final class WatchPlan {
         return serviceNeeds;
     }
 
-    /** A cluster that turns {@code leader-absent} or {@code quorum-lost} off has opted out of that outage, whatever its profile declares. */
-    private ServiceNeeds resolveServiceNeeds() {
-        ServiceNeeds declared = catalogue().declaredService();
-        if (declared == null || isSwitched(Condition.LEADER_ABSENT) || isSwitched(Condition.QUORUM_LOST)) {
-            return ServiceNeeds.implied(isOutage(Condition.LEADER_ABSENT), isOutage(Condition.QUORUM_LOST));
-        }
-        return declared;
-    }
-
-    private boolean isSwitched(Condition condition) {
-        return catalogue().enables(condition) != judged.contains(condition);
-    }
-
-    private boolean isOutage(Condition condition) {
-        return timing(condition) != null && availability(condition.key()) == Availability.NOT_READY;
-    }
-
     /**
      * Whether the cluster stops serving without a leader.
      *
@@ -478,43 +375,6 @@ public final class WatchPlan {
      */
     public boolean needsLeader() {
         return serviceNeeds.leader();
-    }
-
-    /**
-     * How long an election may interrupt service without counting as an outage: the pending period of {@code leader-absent}.
-     *
-     * @hidden
-     */
-    public Duration electionAllowance() {
-        Timing absent = timing(Condition.LEADER_ABSENT);
-        return absent == null ? tellsAfter() : absent.first();
-    }
-
-    /**
-     * Internal: how long the cluster may be down without a page; zero unless that is longer than by default.
-     *
-     * @hidden
-     */
-    public Duration toleratedOutage() {
-        Condition notReady = Condition.CLUSTER_NOT_READY;
-        Timing timing = timing(notReady);
-        Duration period = timing == null ? null : timing.pageAfter();
-        // The default period is extended to the next scrape, which is no request to tolerate an outage.
-        boolean extended = !cluster.thresholds().containsKey(notReady.key())
-                && cadence.interval().plus(Cadence.JITTER).equals(period);
-        return period != null && !extended && period.compareTo(DEFAULT_OUTAGE_PERIOD) > 0 ? period : Duration.ZERO;
-    }
-
-    /**
-     * Whether a long interval has extended the condition's pending period to just after the next scrape.
-     *
-     * @hidden
-     */
-    public boolean awaitsNextScrape(Condition condition) {
-        Timing timing = timing(condition);
-        return timing != null
-                && cadence.isSlow()
-                && timing.first().compareTo(thresholds.unextended(condition, cluster, terms)) > 0;
     }
 
     /**
@@ -550,7 +410,7 @@ public final class WatchPlan {
      * @hidden
      */
     public Set<Concern> concerns() {
-        return concernsOf(judged);
+        return EnabledConditions.concerns(judged);
     }
 
     /**
@@ -559,15 +419,7 @@ public final class WatchPlan {
      * @hidden
      */
     public Set<Concern> concernsOfProfile() {
-        return concernsOf(ofProfile());
-    }
-
-    private static Set<Concern> concernsOf(Set<ConditionSpec> conditions) {
-        Set<Concern> concerns = EnumSet.noneOf(Concern.class);
-        conditions.stream()
-                .filter(condition -> condition != Condition.CLUSTER_NOT_READY)
-                .forEach(condition -> concerns.add(condition.concern()));
-        return concerns;
+        return EnabledConditions.concerns(ofProfile());
     }
 
     /** The age from which a page no longer says how things are: three poll periods, at least 3 s. */
@@ -585,52 +437,11 @@ public final class WatchPlan {
     }
 
     /**
-     * A condition that returns within this time is flapping, and keeps firing until it has been absent for as long.
+     * Internal.
      *
      * @hidden
      */
-    public Duration flapPeriod() {
-        return Duration.ofMillis(Math.round(1000 * limit(Limit.FLAP_SECONDS)));
-    }
-
-    /**
-     * How long a member may take to join its group after a start.
-     *
-     * @hidden
-     */
-    public Duration bootsWithin() {
-        Timing booting = timing(Condition.MEMBER_BOOTING);
-        return booting == null ? BOOTS_WITHIN : booting.first();
-    }
-
-    /**
-     * How long one who has not seen the cluster before must look at least until what is wrong shows: three looks.
-     *
-     * @hidden
-     */
-    public Duration tellsAfter() {
-        return staleAfter.plus(terms.pollEvery());
-    }
-
-    static Duration staleAfter(Duration pollEvery) {
-        Duration periods = pollEvery.multipliedBy(STALE_PERIODS);
-        return periods.compareTo(LEAST_STALE) > 0 ? periods : LEAST_STALE;
-    }
-
-    /**
-     * The built-in conditions among {@link #enabled()}, by concern.
-     *
-     * @hidden
-     */
-    public Map<Concern, List<Condition>> conditions() {
-        Map<Concern, List<Condition>> byConcern = new HashMap<>();
-        for (ConditionSpec spec : judged) {
-            if (spec instanceof Condition condition) {
-                byConcern
-                        .computeIfAbsent(condition.concern(), concern -> new ArrayList<>())
-                        .add(condition);
-            }
-        }
-        return byConcern;
+    public Periods periods() {
+        return periods;
     }
 }

@@ -57,7 +57,7 @@ public final class LongerWaits {
     public static boolean pageMayWait(WatchPlan plan, String key) {
         ConditionSpec condition = plan.condition(key);
         return condition != null
-                && !plan.toleratedOutage().isZero()
+                && !plan.periods().toleratedOutage().isZero()
                 && condition.audience() == Audience.ON_CALL
                 && !condition.equals(Condition.CERTIFICATE_EXPIRING)
                 && !risksData(plan, key)

@@ -43,7 +43,7 @@ final class DowntimeBudget {
                 .map(each -> ProvenDowntime.of(each.length(), state))
                 .reduce(Duration.ZERO, Duration::plus);
         Duration toleratedAtOnce =
-                state.plan().electionAllowance().plus(Interruption.provenPending(state.plan(), pageAfter));
+                state.plan().periods().electionAllowance().plus(Interruption.provenPending(state.plan(), pageAfter));
         return lost.compareTo(budget(state.timeline(), now)) >= 0 && lost.compareTo(toleratedAtOnce) >= 0
                 ? counted.get(0).from()
                 : null;

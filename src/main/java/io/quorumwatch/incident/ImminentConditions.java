@@ -21,7 +21,7 @@ record ImminentConditions(CaseFile file) {
                         .anyMatch(verdict -> verdict.severity() != Severity.INFO
                                 // The restarts that it counts may have been the repair.
                                 && !Condition.CRASH_LOOP.isOf(verdict)
-                                && file.plan().firesBy(verdict, now.plus(Timing.SOON)));
+                                && file.plan().periods().firesBy(verdict, now.plus(Timing.SOON)));
     }
 
     /** The next downtime of rounds is dated from the last round, so it joins this one unless a second round has followed. */

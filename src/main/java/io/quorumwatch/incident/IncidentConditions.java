@@ -97,10 +97,11 @@ final class IncidentConditions {
         } else if (outage != null) {
             outage = outage.calmed();
         }
-        Duration flapPeriod = file.plan().flapPeriod();
+        Duration flapPeriod = file.plan().periods().flapPeriod();
         history.expire(flapPeriod, now);
         // One member shows a relapse before the others are scraped. Its symptom must not page ahead of the outage.
-        Duration confirmation = outage != null && !outage.firing() ? file.plan().tellsAfter() : Duration.ZERO;
+        Duration confirmation =
+                outage != null && !outage.firing() ? file.plan().periods().tellsAfter() : Duration.ZERO;
         boolean outagePages = firingOutage != null && firingOutage.severity().pages();
         Set<Topic> active = new HashSet<>();
         for (Verdict reported : firing) {

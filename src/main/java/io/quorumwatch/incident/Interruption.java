@@ -31,12 +31,12 @@ final class Interruption {
 
     /** A slowly scraped cluster needs several scrapes before it can be seen serving. */
     static Duration warmUp(WatchPlan plan) {
-        return Collections.max(List.of(WARM_UP, plan.tellsAfter()));
+        return Collections.max(List.of(WARM_UP, plan.periods().tellsAfter()));
     }
 
     /** A pending period that was raised above the default also applies to proven outages. */
     static Duration provenPending(WatchPlan plan, Duration pageAfter) {
-        return pageAfter.equals(plan.toleratedOutage()) && !pageAfter.isZero()
+        return pageAfter.equals(plan.periods().toleratedOutage()) && !pageAfter.isZero()
                 ? pageAfter
                 : LongerWaits.PROVEN_OUTAGE_PERIOD;
     }

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Periods;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.Instants;
@@ -94,7 +95,7 @@ final class OutageTracker {
         ClusterState state = evaluation.file().state();
         WatchPlan plan = state.plan();
         Instant now = evaluation.now();
-        if (plan.toleratedOutage().isZero() && !wait.isDue()) {
+        if (plan.periods().toleratedOutage().isZero() && !wait.isDue()) {
             return verdicts.stream().map(WaitResult::of).toList();
         }
         wait.observe(state, OutageSigns.of(state, evaluation.readiness(), verdicts, now), isWarmedUp(plan, now), now);
@@ -113,10 +114,9 @@ final class OutageTracker {
     /** The condition's timing, with the default page period once a longer one is used up. Null if the condition is off. */
     private @Nullable Timing timing(WatchPlan plan, List<Verdict> others) {
         Timing timing = plan.timing(CONDITION);
-        return timing == null || plan.toleratedOutage().isZero() || wait.lasts(plan, others)
+        return timing == null || plan.periods().toleratedOutage().isZero() || wait.lasts(plan, others)
                 ? timing
-                : new Timing(
-                        timing.warningAfter(), WatchPlan.DEFAULT_OUTAGE_PERIOD, timing.loudest(), timing.clearAfter());
+                : new Timing(timing.warningAfter(), Periods.DEFAULT_OUTAGE, timing.loudest(), timing.clearAfter());
     }
 
     /**
@@ -188,8 +188,8 @@ final class OutageTracker {
         boolean proven = signs.proven()
                 && current.isProvenFor(Interruption.provenPending(plan, pageAfter), state.timeline(), now);
         if (outage != null && outage.open()) {
-            boolean lasts = current.hasLasted(plan.flapPeriod(), now)
-                    || current.isProvenFor(plan.flapPeriod(), state.timeline(), now);
+            boolean lasts = current.hasLasted(plan.periods().flapPeriod(), now)
+                    || current.isProvenFor(plan.periods().flapPeriod(), state.timeline(), now);
             if ((proven && !outage.proven()) || (lasts && outage.intermittent())) {
                 outage = outage.escalated(signs.proven(), now);
             }
@@ -197,7 +197,9 @@ final class OutageTracker {
                 || signs.paged()
                 || current.hasLasted(pageAfter, now)
                 || (signs.proven() && anyPageBeganWith(current.since(), others))) {
-            damped = !planned && outage != null && outage.endedWithin(plan.flapPeriod(), now);
+            damped = !planned
+                    && outage != null
+                    && outage.endedWithin(plan.periods().flapPeriod(), now);
             open(Outage.starting(current.since(), signs.proven()), timing);
         }
     }
@@ -240,7 +242,8 @@ final class OutageTracker {
         ServiceTimeline.Period downtime = state.timeline().latestDowntime();
         Instant since = Objects.requireNonNullElse(outage.servingSince(), now);
         Instant servingSince = Instants.earlier(Instants.later(downtime == null ? null : downtime.until(), since), now);
-        boolean unstable = damped && now.isBefore(servingSince.plus(state.plan().flapPeriod()));
+        boolean unstable =
+                damped && now.isBefore(servingSince.plus(state.plan().periods().flapPeriod()));
         if (unstable
                 || (now.isBefore(servingSince.plus(Timing.SOON)) && anyPageBeganWith(outage.startedAt(), others))) {
             outage = outage.withServingSince(servingSince);

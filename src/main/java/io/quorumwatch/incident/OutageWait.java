@@ -62,7 +62,8 @@ final class OutageWait {
         Instant servedUntil = Objects.requireNonNullElse(timeline.servedUntil(), now);
         if (!counting
                 && since != null
-                && !servedUntil.isBefore(interruptedUntil.plus(state.plan().toleratedOutage()))) {
+                && !servedUntil.isBefore(
+                        interruptedUntil.plus(state.plan().periods().toleratedOutage()))) {
             since = null;
             used = Duration.ZERO;
         }
@@ -97,7 +98,7 @@ final class OutageWait {
     /** Whether downtime is still tolerated. A cluster that may serve wrong data gets none. */
     boolean lasts(WatchPlan plan, List<Verdict> firing) {
         HealthPolicy policy = HealthPolicy.of(plan);
-        return used.compareTo(plan.toleratedOutage()) < 0
+        return used.compareTo(plan.periods().toleratedOutage()) < 0
                 && firing.stream()
                         .noneMatch(each -> policy.addsOutage(each) && LongerWaits.risksData(plan, each.condition()));
     }
@@ -131,14 +132,14 @@ final class OutageWait {
     }
 
     private Instant until(Verdict page, WatchPlan plan, Instant now) {
-        Instant end = counting ? now.plus(plan.toleratedOutage().minus(used)) : symptomEndsBy(page, plan);
+        Instant end = counting ? now.plus(plan.periods().toleratedOutage().minus(used)) : symptomEndsBy(page, plan);
         return Instants.later(now, end);
     }
 
     /** A fault that began well before the outage would have paged without it. */
     private boolean comesWithOutage(Verdict page, WatchPlan plan, Instant now) {
         return since != null
-                && now.isBefore(interruptedUntil.plus(plan.tellsAfter()))
+                && now.isBefore(interruptedUntil.plus(plan.periods().tellsAfter()))
                 && (plan.availability(page.condition()) != Availability.AFFECTED
                         || !page.since().isBefore(since.minus(Timing.SOON)));
     }

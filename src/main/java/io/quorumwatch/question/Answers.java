@@ -191,7 +191,7 @@ public final class Answers {
 
     private Stream<Objection> pending(VerdictEntry entry) {
         Verdict verdict = entry.verdict();
-        if (plan.firesBy(verdict, verdict.since().plus(ROUTINE_WAIT).minusMillis(1))) {
+        if (plan.periods().firesBy(verdict, verdict.since().plus(ROUTINE_WAIT).minusMillis(1))) {
             return about(verdict, State.WARNING, "not confirmed yet: ");
         }
         return entry.everFine() ? Stream.empty() : about(verdict, State.UNKNOWN, "needs more time to rule out: ");

@@ -307,7 +307,7 @@ public final class ClusterState {
 
     /** How long {@link #service} holds without another reading. */
     public Duration serviceValidity() {
-        return plan.cluster().readingsLast().plus(plan.electionAllowance());
+        return plan.cluster().readingsLast().plus(plan.periods().electionAllowance());
     }
 
     /** Whether the member works in full. Unknown for a name that is not configured, and once its scrapes have stopped. */

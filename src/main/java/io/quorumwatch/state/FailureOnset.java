@@ -154,7 +154,8 @@ record FailureOnset(
     }
 
     private static Duration longestFailover(ClusterState cluster) {
-        return LinkGraph.lossShowsWithin(cluster.plan()).plus(cluster.plan().electionAllowance());
+        return LinkGraph.lossShowsWithin(cluster.plan())
+                .plus(cluster.plan().periods().electionAllowance());
     }
 
     /** Whether the reading shows writes on a primary that waits for no replica. Replicas that stall are then no outage. */

@@ -172,16 +172,16 @@ final class ServiceEvidence {
             // It has already outlasted a client's timeout, and its heartbeats prevent an election.
             return new Allowance(Duration.ZERO, false);
         }
-        Duration election = plan.electionAllowance();
+        Duration election = plan.periods().electionAllowance();
         Timing lost = plan.timing(Condition.QUORUM_LOST);
         if (lost != null
                 && lost.first().compareTo(election) < 0
                 && members().stream().filter(this::isCurrent).noneMatch(this::hasQuorum)) {
-            return new Allowance(lost.first(), plan.awaitsNextScrape(Condition.QUORUM_LOST));
+            return new Allowance(lost.first(), plan.periods().awaitsNextScrape(Condition.QUORUM_LOST));
         }
         return awaitsMember() && (consensus() != Proof.NONE || electionHasJustBegun())
                 ? new Allowance(plan.terms().roundStallLimit(), false)
-                : new Allowance(election, plan.awaitsNextScrape(Condition.LEADER_ABSENT));
+                : new Allowance(election, plan.periods().awaitsNextScrape(Condition.LEADER_ABSENT));
     }
 
     /** An agent that starts while a needed member is away cannot know yet whether rounds go on, or how long they have paused. */
@@ -198,7 +198,8 @@ final class ServiceEvidence {
 
     private boolean electionHasJustBegun() {
         Vacancy vacancy = cluster.picture(now).leadership().vacancy();
-        return vacancy != null && now.isBefore(vacancy.since().plus(plan.electionAllowance()));
+        return vacancy != null
+                && now.isBefore(vacancy.since().plus(plan.periods().electionAllowance()));
     }
 
     private boolean isLockFree() {
@@ -289,7 +290,9 @@ final class ServiceEvidence {
         Instant silentSince = last == null ? null : last.failingSince();
         List<ObservedMember> survivors =
                 members().stream().filter(this::isCurrent).toList();
-        if (silentSince == null || now.isBefore(silentSince.plus(plan.electionAllowance())) || survivors.isEmpty()) {
+        if (silentSince == null
+                || now.isBefore(silentSince.plus(plan.periods().electionAllowance()))
+                || survivors.isEmpty()) {
             return false;
         }
         return survivors.stream().allMatch(ServiceEvidence::failsWrites)

@@ -68,7 +68,7 @@ record ServiceHistory(
         if (isSettling(cluster, evidence, since, now)) {
             boolean expired = service.ready()
                     && !allowed
-                    && !now.isBefore(since.plus(cluster.plan().tellsAfter()));
+                    && !now.isBefore(since.plus(cluster.plan().periods().tellsAfter()));
             Service kept = new Service(expired ? Reason.STALE : service.reason(), since);
             return new ServiceHistory(
                     kept,
@@ -93,7 +93,7 @@ record ServiceHistory(
      */
     private boolean isSettling(ClusterState cluster, ServiceEvidence evidence, Instant unprovenSince, Instant now) {
         Instant resumed = resumedAt;
-        Duration period = cluster.plan().tellsAfter();
+        Duration period = cluster.plan().periods().tellsAfter();
         if (resumed == null || !now.isBefore(resumed.plus(period))) {
             return false;
         }

@@ -329,7 +329,7 @@ class IncidentTrackerVertxTest {
     @Test
     void rememberedAreTheLastHundredThatWereResolved() throws Exception {
         for (int round = 0; round < IncidentBoard.REMEMBERED + 3; round++) {
-            clock.forward(ACME.flapPeriod());
+            clock.forward(ACME.periods().flapPeriod());
             say(down());
             assertThat(next().resolved()).isFalse();
             say(Saying.ok().about("member-down").on("m2").after(VerdictState.FIRING));

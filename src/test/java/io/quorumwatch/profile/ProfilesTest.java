@@ -20,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -153,6 +152,9 @@ class ProfilesTest {
         Profile profile = profiles.profile(name);
         WatchPlan plan =
                 WatchPlan.of(TestClusters.of("any", name, Map.of(), "a"), profile.voters(), profile.thresholds());
-        return plan.conditions().values().stream().flatMap(List::stream).collect(Collectors.toSet());
+        return plan.enabled().stream()
+                .filter(Condition.class::isInstance)
+                .map(Condition.class::cast)
+                .collect(Collectors.toSet());
     }
 }

@@ -78,7 +78,7 @@ class ServiceTest {
     void followsTheTruthInRandomHistories(String profile, int seed) {
         watch(profile, 3, 3);
         Random random = new Random(seed);
-        int allowance = (int) state.plan().electionAllowance().toSeconds();
+        int allowance = (int) state.plan().periods().electionAllowance().toSeconds();
         for (int phase = 0; phase < 20; phase++) {
             assertThat(run(10, member -> random.nextBoolean() ? Shows.HEALTH : Shows.DENIED_WRITES)
                             .get(9)

@@ -45,8 +45,9 @@ final class IntervalWarnings {
 
     private static String cost(WatchPlan plan) {
         Cadence cadence = plan.cadence();
-        Duration usual = Collections.max(
-                List.of(cadence.electionTime().plus(LongerWaits.PROVEN_OUTAGE_PERIOD), plan.toleratedOutage()));
+        Duration usual = Collections.max(List.of(
+                cadence.electionTime().plus(LongerWaits.PROVEN_OUTAGE_PERIOD),
+                plan.periods().toleratedOutage()));
         Duration delay = cadence.interval().multipliedBy(2);
         return "with a scrape interval of " + DurationText.format(cadence.interval())
                 + ", most outages page after up to "

@@ -43,7 +43,7 @@ public final class Proposal {
         this.now = now;
         graph = new CauseGraph(file);
         List<Verdict> imminent = file.verdicts().pending().stream()
-                .filter(verdict -> file.plan().firesBy(verdict, now.plus(IMMINENT)))
+                .filter(verdict -> file.plan().periods().firesBy(verdict, now.plus(IMMINENT)))
                 .toList();
         hypotheses.forEach(hypothesis -> add(hypothesis, imminent));
         firing.stream()

@@ -90,7 +90,8 @@ public final class PictureHistory {
             Instant left = state.hasServed() ? null : member.lifecycle().leftAt();
             next = left == null
                     ? next
-                    : Instants.earlierAfter(now, next, left.plus(state.plan().bootsWithin()));
+                    : Instants.earlierAfter(
+                            now, next, left.plus(state.plan().periods().bootsWithin()));
         }
         expiresAt = next;
     }

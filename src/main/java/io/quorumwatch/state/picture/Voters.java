@@ -54,7 +54,7 @@ public record Voters(
         Instant left = Objects.requireNonNull(state.member(name)).lifecycle().leftAt();
         return state.hasServed()
                 ? left == null && !state.leaders(now).isEmpty()
-                : left == null || now.isBefore(left.plus(state.plan().bootsWithin()));
+                : left == null || now.isBefore(left.plus(state.plan().periods().bootsWithin()));
     }
 
     /** How many configured voters match. */

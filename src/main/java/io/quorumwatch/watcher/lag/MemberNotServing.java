@@ -62,7 +62,7 @@ final class MemberNotServing implements MemberRule {
         } else if (serving.reason() == Serving.Reason.NO_LEADER) {
             findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.NO_SINGLE_LEADER, Map::of);
         } else if (isExpected(serving, member)
-                && now.isBefore(since.plus(view.plan().bootsWithin()))) {
+                && now.isBefore(since.plus(view.plan().periods().bootsWithin()))) {
             findings.reportUnknown(MEMBER_NOT_SERVING, member.name(), UnknownReason.BOOTING, evidence);
         } else if (member.observed().status().alarmed() || member.signals().isTrue(Signal.DEGRADED)) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);

@@ -77,9 +77,10 @@ final class CrashImpact {
     /** With a longer wait for outages, a stop counts only once its outage would show, or its page would bypass that wait. */
     private boolean hasStoppedAgain(Instant restart, WatchPlan plan, Instant now) {
         return stoppedAt.isAfter(restart)
-                && (plan.toleratedOutage().isZero()
-                        || !now.isBefore(
-                                stoppedAt.plus(plan.electionAllowance()).plus(Timing.SOON)));
+                && (plan.periods().toleratedOutage().isZero()
+                        || !now.isBefore(stoppedAt
+                                .plus(plan.periods().electionAllowance())
+                                .plus(Timing.SOON)));
     }
 
     /**

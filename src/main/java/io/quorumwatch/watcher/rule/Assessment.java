@@ -212,7 +212,7 @@ record Assessment(
         if (condition == Condition.MEMBER_DOWN && !timing.first().isZero()) {
             // Its recovery period is short, so a member that keeps failing could otherwise hide behind the pending
             // period.
-            timeline.warnOfRelapsesWithin(view.plan().flapPeriod());
+            timeline.warnOfRelapsesWithin(view.plan().periods().flapPeriod());
         }
         VerdictState previous = timeline.state();
         boolean wanted = finding.test(timeline) || output == Output.ALL;

@@ -100,7 +100,7 @@ public final class ConcernJudge {
                 .filter(verdict -> verdict.concern() == rules.concern())
                 .toList();
         own.forEach(verdict -> rules.restore(verdict, now));
-        timelines.resume(new Resumption(own, seenUntil, plan.tellsAfter(), rules::timeToDetect));
+        timelines.resume(new Resumption(own, seenUntil, plan.periods().tellsAfter(), rules::timeToDetect));
     }
 
     /** Takes a reading in and derives the cluster state from it; says nothing yet. */
@@ -175,13 +175,13 @@ public final class ConcernJudge {
                 rules.restore(fired, now);
                 Duration longer = rules.timeToDetect(fired);
                 if (!longer.isZero()) {
-                    timeline.showsFrom(now.plus(plan.tellsAfter()).plus(longer));
+                    timeline.showsFrom(now.plus(plan.periods().tellsAfter()).plus(longer));
                 }
             } else {
                 timeline.clockStepped(
                         Duration.between(seenUntil, now),
                         now,
-                        now.plus(plan.tellsAfter()).plus(PauseDetector.CALM));
+                        now.plus(plan.periods().tellsAfter()).plus(PauseDetector.CALM));
             }
         });
     }

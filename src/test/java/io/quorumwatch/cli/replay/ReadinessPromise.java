@@ -54,7 +54,7 @@ public final class ReadinessPromise {
                                     : condition.subject().equals(member.name()));
             troubles.put(member, new Trouble(known.first(), now, notified));
             Duration allowed = observed.signals().isFalse(Signal.IN_GROUP)
-                    ? BOUND.plus(state.plan().bootsWithin()).minusMinutes(2)
+                    ? BOUND.plus(state.plan().periods().bootsWithin()).minusMinutes(2)
                     : BOUND;
             assertThat(notified || !now.isAfter(known.first().plus(allowed)))
                     .as(

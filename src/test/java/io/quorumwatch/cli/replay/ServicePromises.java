@@ -48,7 +48,7 @@ public final class ServicePromises {
     }
 
     public void add(ClusterState state) {
-        election = state.plan().electionAllowance();
+        election = state.plan().periods().electionAllowance();
         lastStateAt = state.reading().answeredAt().toEpochMilli();
     }
 
