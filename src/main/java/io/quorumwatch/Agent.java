@@ -4,7 +4,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.custom.Watcher;
 import io.quorumwatch.custom.WatcherOptions;
 import io.quorumwatch.health.HealthSnapshot;

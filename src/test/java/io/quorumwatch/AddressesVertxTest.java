@@ -2,7 +2,7 @@ package io.quorumwatch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.testing.MockApi;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;

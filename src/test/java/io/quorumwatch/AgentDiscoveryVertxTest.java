@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;

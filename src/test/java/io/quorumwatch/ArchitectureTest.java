@@ -499,7 +499,9 @@ class ArchitectureTest {
     void historiesReadLinksFromThePicture() {
         noClasses()
                 .that()
-                .resideInAPackage("io.quorumwatch.state")
+                .resideInAPackage(in("state"))
+                .and()
+                .resideOutsideOfPackage(in("state.picture"))
                 .and()
                 .doNotBelongToAnyOf(ObservedMember.class)
                 .should()

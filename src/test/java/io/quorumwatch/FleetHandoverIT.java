@@ -9,7 +9,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.internal.Gzip;

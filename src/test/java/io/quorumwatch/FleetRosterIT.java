@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.metrics.VertxMetrics;

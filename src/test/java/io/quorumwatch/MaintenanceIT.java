@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;

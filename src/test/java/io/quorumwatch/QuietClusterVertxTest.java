@@ -13,7 +13,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.internal.time.VirtualVertx;
-import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.channel.LocalChannel;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.watcher.leader.LeaderWatcher;
 import java.time.Duration;

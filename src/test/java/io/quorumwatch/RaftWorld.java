@@ -5,7 +5,7 @@ import io.quorumwatch.bus.BusCodec;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Situation;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.metrics.VertxMetrics;

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;

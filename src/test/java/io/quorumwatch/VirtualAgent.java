@@ -2,7 +2,7 @@ package io.quorumwatch;
 
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.fleet.transport.InMemoryFleet;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.measure.EtcdGateway;

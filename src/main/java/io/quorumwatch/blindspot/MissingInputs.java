@@ -10,7 +10,7 @@ import io.quorumwatch.catalogue.RuleValue;
 import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.AgentCommands;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.ReportedPeers;

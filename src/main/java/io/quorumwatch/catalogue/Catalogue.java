@@ -1,6 +1,6 @@
 package io.quorumwatch.catalogue;
 
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.util.AbstractMap;
 import java.util.ArrayList;
 import java.util.Arrays;

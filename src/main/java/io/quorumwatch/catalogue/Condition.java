@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

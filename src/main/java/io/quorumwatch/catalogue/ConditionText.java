@@ -2,7 +2,7 @@ package io.quorumwatch.catalogue;
 
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

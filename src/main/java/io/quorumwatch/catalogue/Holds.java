@@ -1,7 +1,7 @@
 package io.quorumwatch.catalogue;
 
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.quorumwatch.catalogue;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;

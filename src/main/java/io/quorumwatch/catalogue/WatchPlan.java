@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

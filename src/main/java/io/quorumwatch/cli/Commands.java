@@ -7,7 +7,7 @@ import io.quorumwatch.cli.check.InitCommand;
 import io.quorumwatch.cli.console.Console;
 import io.quorumwatch.cli.console.Prompt;
 import io.quorumwatch.cli.inspect.InspectCommand;
-import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.profile.ConfigVocabulary;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import java.util.Collections;

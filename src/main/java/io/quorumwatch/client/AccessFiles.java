@@ -1,11 +1,11 @@
 package io.quorumwatch.client;
 
-import io.quorumwatch.config.ClientOptions.Authorization;
-import io.quorumwatch.config.ClientOptions.Header;
-import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.config.Secret;
 import io.quorumwatch.config.SecretText;
+import io.quorumwatch.config.access.ClientOptions.Authorization;
+import io.quorumwatch.config.access.ClientOptions.Header;
+import io.quorumwatch.config.access.ClientOptions.Proxy;
+import io.quorumwatch.config.access.Secret;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;

@@ -1,12 +1,12 @@
 package io.quorumwatch.client;
 
-import io.quorumwatch.config.ClientOptions;
-import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.config.Pod;
-import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.config.access.ClientOptions;
+import io.quorumwatch.config.access.ClientOptions.Proxy;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.discovery.Pod;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.RequestOptions;

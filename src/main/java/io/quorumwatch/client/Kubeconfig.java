@@ -2,10 +2,10 @@ package io.quorumwatch.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.SecretText;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.internal.JsonStreams;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.RequestOptions;

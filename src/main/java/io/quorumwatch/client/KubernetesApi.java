@@ -2,7 +2,7 @@ package io.quorumwatch.client;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

@@ -1,7 +1,7 @@
 package io.quorumwatch.client;
 
-import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.ListenAddress;
+import io.quorumwatch.config.access.ClientOptions.Proxy;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;

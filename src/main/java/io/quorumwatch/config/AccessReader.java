@@ -1,9 +1,11 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.ClientOptions.Authorization;
-import io.quorumwatch.config.ClientOptions.Login;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.MemberConfig.Access.Identity;
+import io.quorumwatch.config.access.ClientOptions;
+import io.quorumwatch.config.access.ClientOptions.Authorization;
+import io.quorumwatch.config.access.ClientOptions.Login;
+import io.quorumwatch.config.access.Secret;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

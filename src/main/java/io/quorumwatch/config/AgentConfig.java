@@ -1,5 +1,9 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.alerting.AlertLabels;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
+import io.quorumwatch.config.alerting.Maintenance;
+import io.quorumwatch.config.server.GuardConfig;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,5 +1,8 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import io.quorumwatch.config.profile.ThresholdOverride;
+import io.quorumwatch.config.profile.UserProfile;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

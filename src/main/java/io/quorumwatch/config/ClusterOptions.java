@@ -1,7 +1,8 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.ClientOptions.Header;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.access.ClientOptions;
+import io.quorumwatch.config.access.ClientOptions.Header;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;

@@ -2,10 +2,13 @@ package io.quorumwatch.config;
 
 import io.quorumwatch.config.ClusterOptions.Backup;
 import io.quorumwatch.config.ClusterOptions.WriteCheck;
-import io.quorumwatch.config.ConfigVocabulary.PageTerms;
-import io.quorumwatch.config.ConfigVocabulary.ParameterType;
-import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import io.quorumwatch.config.profile.ConfigVocabulary;
+import io.quorumwatch.config.profile.ConfigVocabulary.PageTerms;
+import io.quorumwatch.config.profile.ConfigVocabulary.ParameterType;
+import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.internal.LimitText;
 import java.net.URI;
 import java.time.Duration;

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.profile.ConfigVocabulary;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 

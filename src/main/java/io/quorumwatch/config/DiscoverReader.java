@@ -1,6 +1,8 @@
 package io.quorumwatch.config;
 
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

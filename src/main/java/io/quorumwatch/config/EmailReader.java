@@ -4,6 +4,7 @@ import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.ReceiverConfig.TlsMode;
+import io.quorumwatch.config.access.Secret;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashSet;

@@ -1,6 +1,7 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.ClientOptions.Header;
+import io.quorumwatch.config.access.ClientOptions.Header;
+import io.quorumwatch.config.access.Secret;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,7 +1,9 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.WebConfig.ClientAuth;
-import io.quorumwatch.config.WebConfig.ServerTls;
+import io.quorumwatch.config.discovery.KubernetesConfig;
+import io.quorumwatch.config.server.GuardConfig;
+import io.quorumwatch.config.server.WebConfig.ClientAuth;
+import io.quorumwatch.config.server.WebConfig.ServerTls;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;

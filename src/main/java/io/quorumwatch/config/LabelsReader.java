@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.alerting.AlertLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,5 +1,7 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.alerting.Maintenance;
+import io.quorumwatch.config.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.alerting.ReceiverMatch;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,7 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.access.ClientOptions;
+import io.quorumwatch.config.discovery.Pod;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;

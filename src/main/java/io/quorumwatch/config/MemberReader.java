@@ -1,8 +1,9 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.MemberConfig.LogSource;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,6 +2,10 @@ package io.quorumwatch.config;
 
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.quorumwatch.config.access.Secret;
+import io.quorumwatch.config.alerting.AlertLabels;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
+import io.quorumwatch.config.alerting.ReceiverMatch;
 import io.quorumwatch.config.template.BodyTemplate;
 import java.net.URI;
 import java.time.Duration;

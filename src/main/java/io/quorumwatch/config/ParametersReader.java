@@ -1,7 +1,8 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.ConfigVocabulary.ParameterType;
-import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.config.profile.ConfigVocabulary.ParameterType;
+import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.config.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

@@ -1,5 +1,7 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.profile.ConfigVocabulary;
+import io.quorumwatch.config.profile.UserProfile;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;

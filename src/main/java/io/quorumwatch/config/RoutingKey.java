@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.access.Secret;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.regex.Matcher;

@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.access.Secret;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 

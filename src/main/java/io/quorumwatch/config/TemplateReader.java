@@ -2,6 +2,7 @@ package io.quorumwatch.config;
 
 import io.quorumwatch.config.template.BodyTemplate;
 import io.quorumwatch.config.template.InvalidTemplateException;
+import io.quorumwatch.config.text.FileText;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Path;

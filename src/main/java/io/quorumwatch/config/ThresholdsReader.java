@@ -1,6 +1,8 @@
 package io.quorumwatch.config;
 
 import io.quorumwatch.config.ClusterOptions.Backup;
+import io.quorumwatch.config.profile.ConfigVocabulary;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,7 +1,9 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.ClientOptions.Login;
-import io.quorumwatch.config.ClientOptions.Proxy;
+import io.quorumwatch.config.access.ClientOptions.Login;
+import io.quorumwatch.config.access.ClientOptions.Proxy;
+import io.quorumwatch.config.access.Secret;
+import io.quorumwatch.config.access.UrlHost;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

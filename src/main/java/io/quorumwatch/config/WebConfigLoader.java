@@ -1,7 +1,8 @@
 package io.quorumwatch.config;
 
-import io.quorumwatch.config.WebConfig.ClientAuth;
-import io.quorumwatch.config.WebConfig.ServerTls;
+import io.quorumwatch.config.server.WebConfig;
+import io.quorumwatch.config.server.WebConfig.ClientAuth;
+import io.quorumwatch.config.server.WebConfig.ServerTls;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@
  * What the operator wrote, as typed records: read once, validated completely, never half-applied.
  *
  * <p>Loading needs no knowledge of profiles or conditions; what may be written under {@code parameters} and {@code thresholds} is
- * asked from a {@link io.quorumwatch.config.ConfigVocabulary}, so that this package stays below everything else.
+ * asked from a {@link io.quorumwatch.config.profile.ConfigVocabulary}, so that this package stays below everything else.
  *
  * <p>The way of a file: {@code ConfigFile} reads it, {@code YamlText} makes nodes of it that know their lines, and the readers
  * ({@code AgentReader}, {@code ClusterReader}, …) ask each {@code Section} for the keys they know. Nobody keeps a list of allowed

@@ -2,9 +2,9 @@ package io.quorumwatch.generate;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.DurationText;
+import io.quorumwatch.config.alerting.AlertLabels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;

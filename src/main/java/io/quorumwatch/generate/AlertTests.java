@@ -1,7 +1,7 @@
 package io.quorumwatch.generate;
 
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.config.AlertLabels;
+import io.quorumwatch.config.alerting.AlertLabels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

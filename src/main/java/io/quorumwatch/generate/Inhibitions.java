@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
-import io.quorumwatch.config.AlertLabels;
+import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.notify.AlertText;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -9,7 +9,7 @@ import io.quorumwatch.catalogue.ThresholdRule;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;

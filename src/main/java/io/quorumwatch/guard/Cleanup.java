@@ -1,7 +1,7 @@
 package io.quorumwatch.guard;
 
 import io.quorumwatch.client.KubernetesObjects;
-import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.restart.Reservation;
 import io.vertx.core.Future;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.DurationText;
-import io.quorumwatch.config.GuardConfig;
+import io.quorumwatch.config.server.GuardConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.OnContext;

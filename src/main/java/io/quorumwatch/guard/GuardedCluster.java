@@ -1,7 +1,7 @@
 package io.quorumwatch.guard;
 
 import io.quorumwatch.client.KubernetesApi;
-import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;

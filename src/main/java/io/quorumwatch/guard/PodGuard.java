@@ -2,7 +2,7 @@ package io.quorumwatch.guard;
 
 import io.quorumwatch.client.KubernetesObjects;
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.guard.Decision.Kind;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.restart.Contribution;

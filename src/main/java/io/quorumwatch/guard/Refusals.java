@@ -1,7 +1,7 @@
 package io.quorumwatch.guard;
 
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.restart.Reservation;
 import java.time.Instant;
 import java.util.ArrayList;

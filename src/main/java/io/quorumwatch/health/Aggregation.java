@@ -2,9 +2,9 @@ package io.quorumwatch.health;
 
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.TableChange;
-import io.quorumwatch.state.VerdictUpdate;
-import io.quorumwatch.state.WatcherHeartbeat;
+import io.quorumwatch.state.verdict.TableChange;
+import io.quorumwatch.state.verdict.VerdictUpdate;
+import io.quorumwatch.state.verdict.WatcherHeartbeat;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package io.quorumwatch.health;
 
-import io.quorumwatch.state.LocalChannel;
-import io.quorumwatch.state.ServiceFindings;
-import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.channel.LocalChannel;
+import io.quorumwatch.state.verdict.ServiceFindings;
+import io.quorumwatch.state.verdict.TableChange;
 import io.vertx.core.eventbus.EventBus;
 import java.util.HashSet;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.quorumwatch.health;
 
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.state.VerdictUpdate;
-import io.quorumwatch.state.WatcherHeartbeat;
+import io.quorumwatch.state.verdict.VerdictUpdate;
+import io.quorumwatch.state.verdict.WatcherHeartbeat;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorumwatch.health;
 
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.state.verdict.VerdictEntry;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

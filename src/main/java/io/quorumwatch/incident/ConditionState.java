@@ -13,7 +13,7 @@ import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -15,7 +15,7 @@ import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.ServiceTimeline;
-import io.quorumwatch.state.WaitResult;
+import io.quorumwatch.state.verdict.WaitResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.desk.evidence.CaseFile;
-import io.quorumwatch.state.WaitResult;
+import io.quorumwatch.state.verdict.WaitResult;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

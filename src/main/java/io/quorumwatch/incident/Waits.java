@@ -2,8 +2,8 @@ package io.quorumwatch.incident;
 
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.state.WaitResult;
-import io.quorumwatch.state.WaitResults;
+import io.quorumwatch.state.verdict.WaitResult;
+import io.quorumwatch.state.verdict.WaitResults;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorumwatch.maintenance;
 
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.restart.Reservation;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,7 +2,7 @@ package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.restart.Reservation;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.picture.Presence;

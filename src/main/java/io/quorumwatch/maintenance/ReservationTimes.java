@@ -1,6 +1,6 @@
 package io.quorumwatch.maintenance;
 
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.ClockSteps;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.DurationText;
-import io.quorumwatch.config.Maintenance;
-import io.quorumwatch.config.TimeText;
+import io.quorumwatch.config.alerting.Maintenance;
+import io.quorumwatch.config.text.TimeText;
 import io.quorumwatch.internal.Unicode;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.vertx.core.json.JsonArray;

@@ -10,7 +10,7 @@ import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.OnContext;
-import io.quorumwatch.state.LocalChannel;
+import io.quorumwatch.state.channel.LocalChannel;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.eventbus.EventBus;

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.config.AlertLabels;
+import io.quorumwatch.config.alerting.AlertLabels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.config.AlertLabels;
+import io.quorumwatch.config.alerting.AlertLabels;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;

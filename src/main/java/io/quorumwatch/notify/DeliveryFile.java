@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.json.BusModule;
-import io.quorumwatch.config.AlertLabels;
+import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.internal.disk.DurableFiles;
 import io.quorumwatch.internal.disk.FormatVersion;
 import io.quorumwatch.internal.disk.StateDirectory;

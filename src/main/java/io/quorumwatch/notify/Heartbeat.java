@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.PrivateJson;
-import io.quorumwatch.config.HeartbeatConfig;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;

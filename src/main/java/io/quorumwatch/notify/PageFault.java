@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.IncidentFact.Kind;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;

@@ -6,7 +6,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.access.Secret;
 import java.net.URI;
 import java.util.Locale;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.notify.message.EmailIntegration;
 import io.quorumwatch.notify.message.SlackIntegration;

@@ -1,8 +1,8 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.config.AgentConfig.NotifySettings;
-import io.quorumwatch.config.AlertLabels;
-import io.quorumwatch.config.HeartbeatConfig;
+import io.quorumwatch.config.alerting.AlertLabels;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.notify.NotificationSender.Outcome;
 import io.vertx.core.Future;

@@ -10,7 +10,7 @@ import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.health.LongerWaits;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;

@@ -11,7 +11,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.MessageComposer;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Timers;
-import io.quorumwatch.state.WaitResults;
+import io.quorumwatch.state.verdict.WaitResults;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;

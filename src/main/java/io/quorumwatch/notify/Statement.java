@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.config.HeartbeatConfig;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Instant;

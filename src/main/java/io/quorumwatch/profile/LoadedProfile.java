@@ -3,7 +3,7 @@ package io.quorumwatch.profile;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.ProfileFiles;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.ProfileLayer;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.quorumwatch.profile;
 
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import java.net.URI;
 import java.util.Collections;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ProfileFiles;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

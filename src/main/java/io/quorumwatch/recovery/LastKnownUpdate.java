@@ -6,7 +6,7 @@ import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.recovery.DataCheck.Result;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.recovery.LastKnownMembers.Role;

@@ -7,7 +7,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Group;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Step;
 import io.quorumwatch.catalogue.runbook.ShellText;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.recovery.Survey.Member;
 import io.quorumwatch.state.ClusterState;

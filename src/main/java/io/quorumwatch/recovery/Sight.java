@@ -2,7 +2,7 @@ package io.quorumwatch.recovery;
 
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.recovery.LastKnownMembers.Entry;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;

@@ -1,8 +1,8 @@
 package io.quorumwatch.restart;
 
 import io.quorumwatch.restart.RestartAdvice.Reason;
-import io.quorumwatch.state.AuthorityExpiry;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.member.AuthorityExpiry;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

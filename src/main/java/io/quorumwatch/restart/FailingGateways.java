@@ -2,8 +2,8 @@ package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.restart.RestartAdvice.Reason;
-import io.quorumwatch.state.GatewayFailure;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.member.GatewayFailure;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

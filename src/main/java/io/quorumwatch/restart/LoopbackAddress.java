@@ -3,7 +3,7 @@ package io.quorumwatch.restart;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.state.picture.Presence;
 import java.time.Instant;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.quorumwatch.catalogue.RestartPolicy.Refusal;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Reachability;
+import io.quorumwatch.state.member.Reachability;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

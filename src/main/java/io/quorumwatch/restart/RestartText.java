@@ -13,7 +13,7 @@ import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.OutdatedNodes;
 import io.quorumwatch.state.ReportedPeers;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

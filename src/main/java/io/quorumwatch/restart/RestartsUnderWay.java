@@ -2,11 +2,11 @@ package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.Connectivity;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Service;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Connectivity;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

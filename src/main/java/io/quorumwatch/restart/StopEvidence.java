@@ -6,7 +6,7 @@ import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Reachability;
+import io.quorumwatch.state.member.Reachability;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,7 +5,7 @@ import io.quorumwatch.backup.BackupTracker;
 import io.quorumwatch.backup.BackupWatchers;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;

@@ -2,7 +2,7 @@ package io.quorumwatch.runtime;
 
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.health.Aggregate;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

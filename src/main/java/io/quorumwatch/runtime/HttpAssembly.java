@@ -2,7 +2,7 @@ package io.quorumwatch.runtime;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ListenAddress;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.guard.Advisor;
 import io.quorumwatch.guard.GuardServer;
 import io.quorumwatch.history.History;

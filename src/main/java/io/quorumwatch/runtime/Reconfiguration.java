@@ -2,7 +2,7 @@ package io.quorumwatch.runtime;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.raft.RaftReplyHandler;
 import io.vertx.core.Future;

@@ -23,7 +23,7 @@ import io.quorumwatch.notify.SlackPreview;
 import io.quorumwatch.notify.SteppedClock;
 import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.verdict.VerdictUpdate;
 import io.quorumwatch.watcher.Watchers;
 import io.quorumwatch.watcher.rule.ConcernEvaluator;
 import io.quorumwatch.watcher.rule.ConcernJudge;

@@ -1,7 +1,8 @@
 package io.quorumwatch.state;
 
 import io.quorumwatch.catalogue.Topology;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.internal.time.Instants;
+import io.quorumwatch.state.channel.Approval;
 import io.quorumwatch.state.picture.LinkGraph;
 import java.time.Duration;
 import java.time.Instant;

@@ -3,6 +3,7 @@ package io.quorumwatch.state;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.internal.time.Instants;
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.state.picture.Presence;
 import java.time.Instant;
 import java.util.List;

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.Timers;
+import io.quorumwatch.state.channel.ScrapeRound;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.quorumwatch.state;
 
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Word;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Locale;

@@ -7,6 +7,8 @@ import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.Service.Reason;
+import io.quorumwatch.state.member.Reachability;
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.state.picture.Leadership;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;

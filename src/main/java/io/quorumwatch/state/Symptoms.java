@@ -9,6 +9,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.state.picture.LinkState;
 import io.quorumwatch.state.picture.Picture;
 import io.quorumwatch.state.picture.Presence;

@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ServiceTimeline.Kind;
 import io.quorumwatch.state.ServiceTimeline.Period;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;

@@ -5,6 +5,10 @@
  * <p>{@link io.quorumwatch.state.ClusterState} is immutable and pure. {@link io.quorumwatch.state.ClusterStateTracker} derives the next
  * state from each reading and publishes it on the local event bus.
  *
+ * <p>The classes here derive that state, and share its internals. {@code ObservedMember} and {@code Membership} say who is there,
+ * {@code ServingHistory} and {@code ReadinessRules} whether a member serves, {@code ServiceHistory} and {@code TimelineRecorder} whether the
+ * cluster does, and {@code WalHistory} where PostgreSQL's replicas stand.
+ *
  * <h2>A quiet cluster</h2>
  *
  * <p>A cluster is <em>steady</em> after 30 s in which every scrape succeeded and no role, link or serving state changed. For one

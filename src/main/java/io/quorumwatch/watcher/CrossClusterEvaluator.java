@@ -3,7 +3,7 @@ package io.quorumwatch.watcher;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.verdict.TableChange;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ExternalUrl;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.generate.RunbookHtml;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;

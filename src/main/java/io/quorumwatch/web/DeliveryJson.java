@@ -2,7 +2,7 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Topic;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.incident.activity.MessageStatus;

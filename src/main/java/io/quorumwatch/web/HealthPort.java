@@ -4,7 +4,7 @@ import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.config.ListenAddress;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Timers;

@@ -2,8 +2,8 @@ package io.quorumwatch.web;
 
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.internal.time.AgentClock;
-import io.quorumwatch.state.MemberReadiness;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.MemberReadiness;
+import io.quorumwatch.state.member.Serving;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.restart.RestartFacts;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;

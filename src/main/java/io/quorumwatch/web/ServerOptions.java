@@ -1,8 +1,8 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.config.ListenAddress;
-import io.quorumwatch.config.WebConfig;
-import io.quorumwatch.config.WebConfig.ServerTls;
+import io.quorumwatch.config.server.WebConfig;
+import io.quorumwatch.config.server.WebConfig.ServerTls;
 import io.vertx.core.http.ClientAuth;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.PemKeyCertOptions;

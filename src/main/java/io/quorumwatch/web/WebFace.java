@@ -1,8 +1,8 @@
 package io.quorumwatch.web;
 
 import io.netty.channel.Channel;
-import io.quorumwatch.config.WebConfig;
-import io.quorumwatch.config.WebConfig.ServerTls;
+import io.quorumwatch.config.server.WebConfig;
+import io.quorumwatch.config.server.WebConfig.ServerTls;
 import io.quorumwatch.internal.VertxInternals;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.LoopMonitor;

@@ -1,6 +1,6 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 
 /**
  * Where and how the face serves.

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorumwatch.catalogue;
 
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.watcher.rule.ConcernRule;
 import java.util.Arrays;
 import java.util.List;

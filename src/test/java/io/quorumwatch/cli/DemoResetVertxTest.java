@@ -11,7 +11,7 @@ import io.quorumwatch.cli.demo.simulation.CommitteeOptions;
 import io.quorumwatch.cli.demo.simulation.Fault;
 import io.quorumwatch.cli.demo.simulation.SimulatedCommittee;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;

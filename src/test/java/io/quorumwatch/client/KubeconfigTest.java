@@ -3,7 +3,7 @@ package io.quorumwatch.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemKeyCertOptions;
 import java.io.IOException;

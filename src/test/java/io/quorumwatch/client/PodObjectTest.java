@@ -3,7 +3,7 @@ package io.quorumwatch.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.testing.Pods;
 import io.quorumwatch.testing.Records;
 import java.time.Instant;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.config.profile.ConfigVocabulary;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.ConfigSchemas;

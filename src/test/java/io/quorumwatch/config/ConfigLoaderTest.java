@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.testing.Records;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.config.profile.ConfigVocabulary;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import java.io.IOException;

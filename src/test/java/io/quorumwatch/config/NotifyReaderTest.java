@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.config.AgentConfig.HttpSettings;
-import io.quorumwatch.config.ClientOptions.Login;
-import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.ReceiverConfig.Kind;
+import io.quorumwatch.config.access.ClientOptions;
+import io.quorumwatch.config.access.ClientOptions.Login;
+import io.quorumwatch.config.access.ClientOptions.Proxy;
+import io.quorumwatch.config.access.Secret;
+import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Records;
 import java.net.URI;

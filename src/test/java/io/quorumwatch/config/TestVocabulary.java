@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.config.profile.ConfigVocabulary;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;

@@ -3,8 +3,9 @@ package io.quorumwatch.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.config.WebConfig.ClientAuth;
-import io.quorumwatch.config.WebConfig.ServerTls;
+import io.quorumwatch.config.server.WebConfig;
+import io.quorumwatch.config.server.WebConfig.ClientAuth;
+import io.quorumwatch.config.server.WebConfig.ServerTls;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

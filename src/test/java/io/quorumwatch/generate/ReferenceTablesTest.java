@@ -22,7 +22,7 @@ import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.incident.situation.SituationTable;
 import io.quorumwatch.recovery.RecoveryAdvice.Refusal;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.testing.CustomProfiles;
 import java.io.IOException;
 import java.nio.file.Files;

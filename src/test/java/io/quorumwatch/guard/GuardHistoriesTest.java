@@ -2,7 +2,7 @@ package io.quorumwatch.guard;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.guard.SimulatedKubernetes.Revision;
 import io.quorumwatch.testing.Seeds;
 import io.vertx.core.Vertx;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.Agents;
-import io.quorumwatch.config.GuardConfig;
+import io.quorumwatch.config.server.GuardConfig;
 import io.quorumwatch.metrics.GuardCollector;
 import io.quorumwatch.restart.Reservation;
 import io.quorumwatch.testing.ManualBlocks;

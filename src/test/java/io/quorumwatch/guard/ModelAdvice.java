@@ -9,7 +9,7 @@ import io.quorumwatch.restart.Contribution;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartFacts;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.verdict.VerdictTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

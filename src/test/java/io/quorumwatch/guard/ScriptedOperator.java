@@ -3,7 +3,7 @@ package io.quorumwatch.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.stream.IntStream;

@@ -9,7 +9,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.guard.ClusterModel.Behaviour;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;

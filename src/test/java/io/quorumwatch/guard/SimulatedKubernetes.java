@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.client.KubernetesObjects;
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.guard.ClusterModel.Behaviour;
 import io.quorumwatch.testing.Pods;
 import io.quorumwatch.testing.Records;

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.verdict.VerdictUpdate;
 import java.time.Instant;
 import java.util.List;
 

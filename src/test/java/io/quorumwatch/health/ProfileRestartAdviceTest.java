@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.testing.TestClusters;

@@ -15,7 +15,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.testing.Seeds;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.quorumwatch.maintenance;
 
-import io.quorumwatch.state.Approval;
+import io.quorumwatch.state.channel.Approval;
 import io.vertx.core.Future;
 import java.util.List;
 

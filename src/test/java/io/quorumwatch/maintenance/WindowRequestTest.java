@@ -3,7 +3,7 @@ package io.quorumwatch.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.List;

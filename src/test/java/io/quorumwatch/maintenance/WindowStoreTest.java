@@ -3,7 +3,7 @@ package io.quorumwatch.maintenance;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.internal.time.ClockSteps;
 import io.vertx.core.buffer.Buffer;

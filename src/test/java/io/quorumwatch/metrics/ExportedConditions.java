@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.ClusterSnapshots;
-import io.quorumwatch.state.WaitResults;
+import io.quorumwatch.state.verdict.WaitResults;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.config.ThresholdOverride;
-import io.quorumwatch.state.WaitResult;
-import io.quorumwatch.state.WaitResult.Reason;
-import io.quorumwatch.state.WaitResults;
+import io.quorumwatch.config.profile.ThresholdOverride;
+import io.quorumwatch.state.verdict.WaitResult;
+import io.quorumwatch.state.verdict.WaitResult.Reason;
+import io.quorumwatch.state.verdict.WaitResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.config.ReceiverMatch;
+import io.quorumwatch.config.alerting.ReceiverMatch;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import io.quorumwatch.testing.Records;

@@ -14,7 +14,7 @@ import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.config.ReceiverMatch;
+import io.quorumwatch.config.alerting.ReceiverMatch;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.alertmanager.AlertmanagerIntegration;
 import io.quorumwatch.testing.Records;

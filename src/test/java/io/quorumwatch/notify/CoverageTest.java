@@ -2,8 +2,8 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.alerting.AlertLabels;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;

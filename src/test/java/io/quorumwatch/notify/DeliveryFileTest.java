@@ -3,10 +3,10 @@ package io.quorumwatch.notify;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.access.Secret;
+import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.notify.DeliveryStore.Content;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.notify.RandomHistory.Sabotage;
 import io.quorumwatch.notify.SimulatedCluster.Outage;
 import io.quorumwatch.testing.Seeds;

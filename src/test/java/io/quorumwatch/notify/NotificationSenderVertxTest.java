@@ -13,7 +13,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.access.Secret;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.notify.NotificationSender.Outcome;

@@ -3,8 +3,8 @@ package io.quorumwatch.notify;
 import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.testing.Records;
 import java.time.Duration;
 import java.util.List;

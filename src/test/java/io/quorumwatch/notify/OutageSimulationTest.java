@@ -7,7 +7,7 @@ import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.cli.replay.EtcdModel;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.OutageSimulation.Disturbance;
 import io.quorumwatch.testing.Seeds;

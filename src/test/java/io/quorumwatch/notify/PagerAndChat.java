@@ -2,7 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.state.WaitResults;
+import io.quorumwatch.state.verdict.WaitResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.config.HeartbeatConfig;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.access.Secret;
+import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
 import io.quorumwatch.testing.Records;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.config.AlertLabels;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
-import io.quorumwatch.config.ReceiverMatch;
+import io.quorumwatch.config.alerting.AlertLabels;
+import io.quorumwatch.config.alerting.ReceiverMatch;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.testing.Records;
 import java.util.List;

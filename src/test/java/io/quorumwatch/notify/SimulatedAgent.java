@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ReceiverConfig.Email;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.access.Secret;
 import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.incident.activity.ActivitySnapshot;
 import io.quorumwatch.incident.activity.IncidentActivity;

@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.incident.journal.ClusterMemory;

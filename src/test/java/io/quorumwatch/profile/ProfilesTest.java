@@ -9,7 +9,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.profile.ConfigVocabulary;
 import io.quorumwatch.profile.definition.InvalidProfileException;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.ProfileReport;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.question.Answer.State;
-import io.quorumwatch.state.VerdictEntry;
+import io.quorumwatch.state.verdict.VerdictEntry;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

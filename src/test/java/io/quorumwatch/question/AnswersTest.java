@@ -8,7 +8,7 @@ import io.quorumwatch.cli.replay.Replay;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.question.Answer.State;
-import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.verdict.VerdictTable;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.io.UncheckedIOException;

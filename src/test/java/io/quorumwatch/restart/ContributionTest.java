@@ -8,7 +8,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.Reading;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.verdict.VerdictTable;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;

@@ -12,7 +12,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.health.Reading;
 import io.quorumwatch.incident.TestAdvice;

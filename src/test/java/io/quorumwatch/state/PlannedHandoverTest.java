@@ -7,6 +7,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.health.Reading;
 import io.quorumwatch.incident.diagnosis.Case;
+import io.quorumwatch.state.channel.Approval;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.internal.time.VirtualTime;
+import io.quorumwatch.state.channel.ScrapeRound;
 import io.quorumwatch.testing.Seeds;
 import java.time.Duration;
 import java.time.Instant;

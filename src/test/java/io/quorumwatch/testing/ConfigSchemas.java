@@ -8,7 +8,7 @@ import com.networknt.schema.SpecVersion.VersionFlag;
 import com.networknt.schema.ValidationMessage;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
-import io.quorumwatch.config.ConfigVocabulary;
+import io.quorumwatch.config.profile.ConfigVocabulary;
 import io.quorumwatch.generate.ConfigSchema;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;

@@ -3,7 +3,7 @@ package io.quorumwatch.testing;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumwatch.Agent;
 import io.quorumwatch.config.AgentConfig;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.runtime.AgentRuntime;

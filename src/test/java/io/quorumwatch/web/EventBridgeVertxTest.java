@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;

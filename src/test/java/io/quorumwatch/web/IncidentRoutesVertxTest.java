@@ -20,7 +20,7 @@ import io.quorumwatch.health.Committee;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.incident.IncidentTracker;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.verdict.VerdictTable;
 import io.quorumwatch.testing.Aggregators;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;

@@ -2,7 +2,7 @@ package io.quorumwatch.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.source.logs.LogIntake;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Future;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.Concern;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.testing.OnLoop;
 import io.quorumwatch.testing.Waiting;

@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.catalogue.Catalogue;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.health.AgentIdentity;
 import io.quorumwatch.health.ClusterSnapshots;
 import io.quorumwatch.health.ExpectedCluster;

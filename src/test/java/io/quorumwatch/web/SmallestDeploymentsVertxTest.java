@@ -9,7 +9,7 @@ import io.quorumwatch.Agents;
 import io.quorumwatch.cli.demo.SimulatedMembers;
 import io.quorumwatch.cli.demo.simulation.CommitteeOptions;
 import io.quorumwatch.cli.demo.simulation.SimulatedCommittee;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;

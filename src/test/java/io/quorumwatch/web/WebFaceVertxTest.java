@@ -8,7 +8,7 @@ import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Catalogue;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.health.ExpectedCluster;
 import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.health.Saying;

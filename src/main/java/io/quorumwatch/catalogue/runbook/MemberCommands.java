@@ -4,8 +4,8 @@ import static io.quorumwatch.catalogue.runbook.ShellText.quote;
 
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.config.access.UrlHost;
 import java.net.URI;
 import java.util.Objects;
 import java.util.function.Supplier;

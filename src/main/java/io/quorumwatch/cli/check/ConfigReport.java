@@ -3,7 +3,7 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.cli.inspect.MissingSignal;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

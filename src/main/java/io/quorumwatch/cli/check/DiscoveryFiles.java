@@ -2,7 +2,7 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.DiscoveryFailure;

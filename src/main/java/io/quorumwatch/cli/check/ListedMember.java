@@ -4,7 +4,7 @@ import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Names;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import java.net.URI;
 import java.util.Comparator;
 import java.util.List;

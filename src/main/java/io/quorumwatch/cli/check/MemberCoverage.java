@@ -9,7 +9,7 @@ import io.quorumwatch.cli.console.Counted;
 import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.profile.definition.Profile;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.ListenAddress;
-import io.quorumwatch.config.UrlHost;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.server.WebConfig;
 import java.util.Optional;
 
 /** Warns that other hosts can use the agent without a login. */

@@ -2,10 +2,10 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.scrape.Look;

@@ -15,7 +15,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;

@@ -2,12 +2,12 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.cli.check.ProfileDetector.Detection;
-import io.quorumwatch.config.ConfigVocabulary;
-import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ProfileFiles;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.profile.ConfigVocabulary;
+import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Protocol;

@@ -2,8 +2,8 @@ package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.UserInfo;
-import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
 import io.quorumwatch.source.scrape.PageFormat;

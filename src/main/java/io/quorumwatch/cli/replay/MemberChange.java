@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.internal.disk.FormatVersion;
 import io.quorumwatch.source.discovery.RosterInputs;

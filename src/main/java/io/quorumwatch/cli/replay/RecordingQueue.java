@@ -1,7 +1,7 @@
 package io.quorumwatch.cli.replay;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.scrape.Look;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorumwatch.cli.replay;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.source.logs.line.LineParser;
 import io.quorumwatch.source.scrape.Look;
 import java.io.BufferedOutputStream;

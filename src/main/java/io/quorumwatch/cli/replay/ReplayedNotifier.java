@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.notify.SlackPreview;
 import io.quorumwatch.notify.SteppedClock;
-import io.quorumwatch.state.WaitResults;
+import io.quorumwatch.state.verdict.WaitResults;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

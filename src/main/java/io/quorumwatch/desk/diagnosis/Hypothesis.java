@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.Truth;
-import io.quorumwatch.state.Episodes;
+import io.quorumwatch.state.history.Episodes;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;

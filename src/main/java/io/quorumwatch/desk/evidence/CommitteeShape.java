@@ -1,7 +1,7 @@
 package io.quorumwatch.desk.evidence;
 
-import io.quorumwatch.state.Link;
-import io.quorumwatch.state.Partitions;
+import io.quorumwatch.state.link.Link;
+import io.quorumwatch.state.link.Partitions;
 import io.quorumwatch.state.picture.LinkGraph;
 import java.util.Collection;
 import java.util.Collections;

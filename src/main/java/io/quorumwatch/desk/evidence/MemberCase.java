@@ -5,12 +5,12 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.Instants;
-import io.quorumwatch.state.ClusterHistory;
-import io.quorumwatch.state.Connectivity;
-import io.quorumwatch.state.MemberHistory;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Participation;
-import io.quorumwatch.state.RefusalHistory;
+import io.quorumwatch.state.history.ClusterHistory;
+import io.quorumwatch.state.history.MemberHistory;
+import io.quorumwatch.state.history.RefusalHistory;
+import io.quorumwatch.state.member.Connectivity;
+import io.quorumwatch.state.member.Participation;
 import io.quorumwatch.state.picture.Claim;
 import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.state.picture.LinkReport;
@@ -267,7 +267,7 @@ public final class MemberCase {
     }
 
     /**
-     * See {@link io.quorumwatch.state.StartHistory#lastScrapeBeforeStart}.
+     * See {@link io.quorumwatch.state.history.StartHistory#lastScrapeBeforeStart}.
      *
      * @hidden
      */

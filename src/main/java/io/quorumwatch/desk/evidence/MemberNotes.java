@@ -4,7 +4,7 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus;
-import io.quorumwatch.state.MemberHistory;
+import io.quorumwatch.state.history.MemberHistory;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;

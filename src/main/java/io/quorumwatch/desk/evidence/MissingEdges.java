@@ -2,9 +2,9 @@ package io.quorumwatch.desk.evidence;
 
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
-import io.quorumwatch.state.ClusterHistory;
-import io.quorumwatch.state.Link;
-import io.quorumwatch.state.MemberHistory;
+import io.quorumwatch.state.history.ClusterHistory;
+import io.quorumwatch.state.history.MemberHistory;
+import io.quorumwatch.state.link.Link;
 import io.quorumwatch.state.picture.LinkGraph;
 import java.time.Duration;
 import java.time.Instant;

@@ -13,7 +13,7 @@ import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
 import io.quorumwatch.incident.diagnosis.Candidate.CauseId;
 import io.quorumwatch.incident.diagnosis.Candidate.Phase;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -9,7 +9,7 @@ import io.quorumwatch.desk.evidence.CommitteeShape;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

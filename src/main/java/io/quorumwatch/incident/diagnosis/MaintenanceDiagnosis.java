@@ -3,7 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.Cause;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

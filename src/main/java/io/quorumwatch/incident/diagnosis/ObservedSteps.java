@@ -13,7 +13,7 @@ import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.Candidate.Basis;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

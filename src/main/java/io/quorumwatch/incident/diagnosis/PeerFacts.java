@@ -75,7 +75,7 @@ public final class PeerFacts {
         return !member.inCommittee() || peers.kept() == 0 ? Truth.FALSE : Truth.seen(peers.lost() == 0, true);
     }
 
-    /** See {@link io.quorumwatch.state.ClusterHistory#isRemoved}. */
+    /** See {@link io.quorumwatch.state.history.ClusterHistory#isRemoved}. */
     public static Truth removed(CaseFile file, MemberCase member) {
         Boolean removed = file.history().isRemoved(member.history());
         return removed == null ? Truth.UNKNOWN : Truth.of(removed);

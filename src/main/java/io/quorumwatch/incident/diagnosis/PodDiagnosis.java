@@ -2,7 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.runbook.Cause;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;

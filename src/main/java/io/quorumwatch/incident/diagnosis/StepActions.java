@@ -8,7 +8,7 @@ import io.quorumwatch.catalogue.runbook.Restarts;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;

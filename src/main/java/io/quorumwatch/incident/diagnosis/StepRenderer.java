@@ -12,7 +12,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Impact.Service;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.ServiceNeeds;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

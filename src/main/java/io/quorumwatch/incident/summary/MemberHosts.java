@@ -2,7 +2,7 @@ package io.quorumwatch.incident.summary;
 
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

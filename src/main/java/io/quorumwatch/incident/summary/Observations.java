@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.LinkSource;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -21,7 +21,7 @@ import io.quorumwatch.catalogue.WorsenedByRestart;
 import io.quorumwatch.catalogue.runbook.StepTemplate;
 import io.quorumwatch.config.NumberRange;
 import io.quorumwatch.config.ProfileFiles;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;

@@ -15,7 +15,7 @@ import io.quorumwatch.profile.reading.SecondLeaders;
 import io.quorumwatch.source.exposition.Sample;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ProbePlan;
-import io.quorumwatch.state.GatewayFailure;
+import io.quorumwatch.state.member.GatewayFailure;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.quorumwatch.profile.etcd;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.state.member.DiskSync;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.source.scrape.ProbeResult;
 import io.quorumwatch.source.scrape.ProbeResult.Response;
-import io.quorumwatch.state.GatewayFailure;
+import io.quorumwatch.state.member.GatewayFailure;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;

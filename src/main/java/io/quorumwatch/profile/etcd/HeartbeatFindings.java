@@ -1,7 +1,7 @@
 package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.profile.etcd.HeartbeatRate.Shortfall;
-import io.quorumwatch.state.UnheardPeers;
+import io.quorumwatch.state.link.UnheardPeers;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

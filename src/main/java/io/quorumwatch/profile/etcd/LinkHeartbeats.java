@@ -7,7 +7,7 @@ import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.profile.etcd.HeartbeatRate.Shortfall;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.scrape.Look;
-import io.quorumwatch.state.UnheardPeers;
+import io.quorumwatch.state.link.UnheardPeers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import java.net.URI;

@@ -3,7 +3,7 @@ package io.quorumwatch.profile.etcd;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.state.Replication;
+import io.quorumwatch.state.history.Replication;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;

@@ -25,7 +25,7 @@ import io.quorumwatch.source.scrape.PageFormat;
 import io.quorumwatch.source.scrape.ProbePlan;
 import io.quorumwatch.source.scrape.ReaderContext;
 import io.quorumwatch.source.scrape.RequestPlan;
-import io.quorumwatch.state.AuthorityExpiry;
+import io.quorumwatch.state.member.AuthorityExpiry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

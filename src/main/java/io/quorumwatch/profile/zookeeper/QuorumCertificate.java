@@ -2,7 +2,7 @@ package io.quorumwatch.profile.zookeeper;
 
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.bus.Signals;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.source.scrape.Look;
 import io.quorumwatch.source.scrape.ProbeResult;

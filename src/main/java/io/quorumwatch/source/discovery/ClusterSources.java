@@ -1,9 +1,9 @@
 package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.DiscoverConfig;
-import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.PollLoop;

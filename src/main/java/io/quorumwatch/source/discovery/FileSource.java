@@ -1,7 +1,7 @@
 package io.quorumwatch.source.discovery;
 
-import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.internal.LimitText;
 import java.io.IOException;
 import java.io.InputStream;

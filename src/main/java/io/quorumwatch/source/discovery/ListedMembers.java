@@ -1,11 +1,11 @@
 package io.quorumwatch.source.discovery;
 
-import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.config.UrlHost;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.source.discovery.MemberReport.Listed;
 import java.net.URI;
 import java.util.ArrayList;

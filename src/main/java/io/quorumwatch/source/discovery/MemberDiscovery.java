@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.DiscoverConfig;
+import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;

@@ -1,7 +1,7 @@
 package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.bus.MemberReading;
-import io.quorumwatch.config.ConfigVocabulary.ProfileTerms;
+import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.source.scrape.Look;
 import java.time.Instant;
 import java.util.Set;

@@ -2,11 +2,11 @@ package io.quorumwatch.source.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.Pod;
-import io.quorumwatch.config.Pod.State;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.config.discovery.KubernetesConfig;
+import io.quorumwatch.config.discovery.Pod;
+import io.quorumwatch.config.discovery.Pod.State;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

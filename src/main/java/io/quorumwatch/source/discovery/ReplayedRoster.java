@@ -2,10 +2,10 @@ package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.DiscoverConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.DiscoverConfig;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.source.scrape.Look;
 import java.nio.file.Path;
 import java.time.Instant;

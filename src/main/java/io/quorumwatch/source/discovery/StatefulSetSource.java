@@ -1,7 +1,7 @@
 package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.client.KubernetesApi;
-import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.Timers;

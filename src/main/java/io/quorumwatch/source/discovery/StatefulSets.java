@@ -2,7 +2,7 @@ package io.quorumwatch.source.discovery;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.client.PodObject;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.client.Endpoint;
-import io.quorumwatch.config.UrlHost;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.source.check.Transcoder;
 import java.net.URI;
 import java.util.HashMap;

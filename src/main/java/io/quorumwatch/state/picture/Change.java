@@ -1,6 +1,6 @@
 package io.quorumwatch.state.picture;
 
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import java.time.Instant;
 
 /** Something that changed in the {@link Picture}. */

@@ -1,7 +1,7 @@
 package io.quorumwatch.state.picture;
 
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import io.quorumwatch.state.picture.Change.Departed;
 import io.quorumwatch.state.picture.Change.LeaderChanged;
 import io.quorumwatch.state.picture.Change.LinkLost;

@@ -1,6 +1,6 @@
 package io.quorumwatch.state.picture;
 
-import io.quorumwatch.state.Partitions;
+import io.quorumwatch.state.link.Partitions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.quorumwatch.state.picture;
 
 import io.quorumwatch.internal.time.Instants;
-import io.quorumwatch.state.Link;
-import io.quorumwatch.state.Partitions;
+import io.quorumwatch.state.link.Link;
+import io.quorumwatch.state.link.Partitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.quorumwatch.state.picture;
 
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.Link;
-import io.quorumwatch.state.Partitions;
+import io.quorumwatch.state.link.Link;
+import io.quorumwatch.state.link.Partitions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorumwatch.state.picture;
 
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import java.time.Instant;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

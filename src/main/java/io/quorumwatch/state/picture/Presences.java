@@ -4,7 +4,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.config.EventBusAddress;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.Lifecycle;

@@ -12,7 +12,7 @@ import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.Providers;
 import io.quorumwatch.state.Service;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.watcher.rule.Rule;
 import java.time.Duration;
 import java.time.Instant;

@@ -13,7 +13,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.state.member.DiskSync;
 import io.quorumwatch.state.picture.Claim;
 import io.quorumwatch.state.picture.LinkReport;
 import io.quorumwatch.state.picture.LinkState;

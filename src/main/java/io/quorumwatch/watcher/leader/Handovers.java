@@ -4,7 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.state.Approval;
+import io.quorumwatch.state.channel.Approval;
 import io.quorumwatch.state.picture.Claim;
 import java.time.Duration;
 import java.time.Instant;

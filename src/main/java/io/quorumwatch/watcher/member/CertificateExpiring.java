@@ -14,7 +14,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.state.AuthorityExpiry;
+import io.quorumwatch.state.member.AuthorityExpiry;
 import io.quorumwatch.watcher.rule.Evidence;
 import java.time.Duration;
 import java.time.Instant;

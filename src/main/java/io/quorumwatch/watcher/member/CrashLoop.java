@@ -16,7 +16,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.StartHistory;
+import io.quorumwatch.state.history.StartHistory;
 import io.quorumwatch.watcher.rule.Evidence;
 import io.quorumwatch.watcher.rule.MemberRule;
 import java.time.Duration;

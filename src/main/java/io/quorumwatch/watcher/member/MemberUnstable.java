@@ -12,7 +12,7 @@ import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
 import io.quorumwatch.state.SelfReport;
-import io.quorumwatch.state.Serving.Reason;
+import io.quorumwatch.state.member.Serving.Reason;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.verdict.VerdictUpdate;
 import io.quorumwatch.watcher.rule.ConcernWatcher;
 import io.quorumwatch.watcher.rule.ProfileRules;
 import io.quorumwatch.watcher.rule.RuleSet;

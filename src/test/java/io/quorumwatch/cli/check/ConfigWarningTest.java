@@ -6,7 +6,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.TestVocabulary;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

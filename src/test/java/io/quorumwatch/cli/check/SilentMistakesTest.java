@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.cli.CliHarness.Ended;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -21,7 +21,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
-import io.quorumwatch.config.WebConfig;
+import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.ProfileVocabulary;

@@ -3,7 +3,7 @@ package io.quorumwatch.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartFacts;

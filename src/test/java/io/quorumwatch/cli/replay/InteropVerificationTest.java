@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.MessageStatus;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.testing.CrossChainMessage;
 import java.time.Duration;
 import java.util.List;

@@ -8,7 +8,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.RosterInputs;
 import io.quorumwatch.testing.Records;

@@ -1,7 +1,7 @@
 package io.quorumwatch.cli.replay;
 
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

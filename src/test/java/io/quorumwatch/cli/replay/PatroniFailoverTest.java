@@ -8,7 +8,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.source.scrape.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;

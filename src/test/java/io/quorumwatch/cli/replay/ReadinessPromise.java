@@ -7,7 +7,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

@@ -3,8 +3,8 @@ package io.quorumwatch.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.Maintenance;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.testing.Recording;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.quorumwatch.cli.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.testing.Records;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import io.quorumwatch.testing.Seeds;
 import java.util.List;
 import java.util.Random;

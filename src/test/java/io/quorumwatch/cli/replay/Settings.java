@@ -2,7 +2,7 @@ package io.quorumwatch.cli.replay;
 
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;

@@ -15,7 +15,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.config.Maintenance;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.IncidentLifecycle;
 import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.incident.journal.ClusterMemory;

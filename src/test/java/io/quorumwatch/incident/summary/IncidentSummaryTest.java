@@ -19,7 +19,7 @@ import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.UserProfile;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;

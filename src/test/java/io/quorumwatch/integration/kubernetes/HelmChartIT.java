@@ -8,7 +8,7 @@ import io.quorumwatch.Agents;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.FleetConfig;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.config.KubernetesConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.generate.AlertRules;
 import io.quorumwatch.generate.Scope;
 import io.quorumwatch.guard.Coverage;

@@ -4,7 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.cli.replay.SentMessage;
 import io.quorumwatch.lab.score.Observed.Status;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.Serving;
+import io.quorumwatch.state.member.Serving;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quorumwatch.source.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.Pods;
 import io.quorumwatch.testing.Waiting;

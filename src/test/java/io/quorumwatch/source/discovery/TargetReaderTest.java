@@ -2,8 +2,8 @@ package io.quorumwatch.source.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.KubernetesConfig;
 import io.quorumwatch.config.MemberConfig.Access;
+import io.quorumwatch.config.discovery.KubernetesConfig;
 import io.quorumwatch.testing.Pods;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;

@@ -8,12 +8,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
-import io.quorumwatch.config.ClientOptions;
-import io.quorumwatch.config.ClientOptions.Header;
-import io.quorumwatch.config.ClientOptions.Proxy;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.access.ClientOptions;
+import io.quorumwatch.config.access.ClientOptions.Header;
+import io.quorumwatch.config.access.ClientOptions.Proxy;
+import io.quorumwatch.config.access.Secret;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Records;

@@ -3,10 +3,10 @@ package io.quorumwatch.source.scrape;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.RequestFailure.Kind;
-import io.quorumwatch.config.ClientOptions;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
-import io.quorumwatch.config.Secret;
+import io.quorumwatch.config.access.ClientOptions;
+import io.quorumwatch.config.access.Secret;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;

@@ -21,7 +21,7 @@ import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.source.check.HandshakeTurns;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.verdict.VerdictUpdate;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.watcher.Watchers;

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.health.Committee;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.DiskSync;
+import io.quorumwatch.state.member.DiskSync;
 import io.quorumwatch.testing.Records;
 import java.time.Instant;
 import java.util.Collections;

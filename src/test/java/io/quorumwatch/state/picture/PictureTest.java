@@ -2,9 +2,9 @@ package io.quorumwatch.state.picture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.quorumwatch.config.Pod;
+import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.health.Committee;
-import io.quorumwatch.state.Link;
+import io.quorumwatch.state.link.Link;
 import io.quorumwatch.state.picture.Presence.Kind;
 import io.quorumwatch.state.picture.Presence.Witness;
 import io.quorumwatch.state.picture.Quorum.Basis;

@@ -14,7 +14,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.WatchPlan;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
 import io.quorumwatch.profile.mosaik.escalation.EscalationRules;

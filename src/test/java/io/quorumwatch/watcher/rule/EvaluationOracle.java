@@ -7,7 +7,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictTable;
+import io.quorumwatch.state.verdict.VerdictTable;
 import io.quorumwatch.watcher.Watchers;
 import java.time.Instant;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.diagnosis.Case;
 import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.verdict.VerdictUpdate;
 import io.quorumwatch.watcher.Watchers;
 import java.util.ArrayList;
 import java.util.List;

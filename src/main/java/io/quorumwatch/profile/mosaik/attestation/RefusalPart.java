@@ -14,7 +14,7 @@ import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
-import io.quorumwatch.state.RefusalHistory;
+import io.quorumwatch.state.history.RefusalHistory;
 import io.quorumwatch.watcher.rule.StartLines;
 import java.time.Duration;
 import java.time.Instant;

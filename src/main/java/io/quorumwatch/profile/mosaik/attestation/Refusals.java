@@ -4,7 +4,7 @@ import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.internal.time.Instants;
-import io.quorumwatch.state.RefusalHistory;
+import io.quorumwatch.state.history.RefusalHistory;
 import io.quorumwatch.watcher.rule.Evidence;
 import java.time.Instant;
 import java.util.EnumSet;

@@ -7,7 +7,7 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.Instants;
-import io.quorumwatch.state.TableChange;
+import io.quorumwatch.state.verdict.TableChange;
 import io.quorumwatch.watcher.CrossClusterEvaluator;
 import io.quorumwatch.watcher.rule.ConcernJudge;
 import java.time.Instant;

@@ -15,7 +15,7 @@ import io.quorumwatch.config.ListenAddress;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.internal.time.SystemClock;
-import io.quorumwatch.state.VerdictUpdate;
+import io.quorumwatch.state.verdict.VerdictUpdate;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.FreePorts;

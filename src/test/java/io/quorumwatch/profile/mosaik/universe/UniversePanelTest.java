@@ -9,7 +9,7 @@ import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.config.ThresholdOverride;
+import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,0 +1,30 @@
+package io.quorumwatch.state.member;
+
+import io.quorumwatch.bus.Signals;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * When the certificate in the agent's {@code ca-file} that issued a member's chain expires. It is kept apart from the member's own
+ * certificates, because the file may only be an old copy.
+ *
+ * <p>If several certificates in the file have issued the chain, the latest counts.
+ */
+public final class AuthorityExpiry {
+
+    /** Marks the evidence of {@code certificate-expiring} that is about this certificate. */
+    public static final String EVIDENCE = "ca_file";
+
+    private static final String SIGNAL = "ca-file-expiry";
+
+    private AuthorityExpiry() {}
+
+    /** Null without a {@code ca-file}, and before the first handshake. */
+    public static @Nullable Instant of(Signals signals) {
+        return signals.has(SIGNAL) ? Instant.ofEpochSecond((long) signals.get(SIGNAL)) : null;
+    }
+
+    public static void set(Signals.Builder signals, @Nullable Instant expiry) {
+        signals.set(SIGNAL, expiry == null ? Double.NaN : (double) expiry.getEpochSecond());
+    }
+}
