@@ -49,18 +49,19 @@ final class BackupReports {
     }
 
     private final Map<String, Entry> clusters = new TreeMap<>();
+    private long revision;
 
     /** Expects reports for exactly these clusters. Returns whether that is a change. */
     synchronized boolean expect(Set<String> names, Instant now) {
         boolean changed = !names.equals(clusters.keySet());
         clusters.keySet().retainAll(names);
         names.forEach(name -> clusters.putIfAbsent(name, new Entry(now, false)));
-        return changed;
+        return count(changed);
     }
 
     /** Returns false if the cluster expects no reports. */
     synchronized boolean report(String cluster, Instant now) {
-        return clusters.replace(cluster, new Entry(now, true)) != null;
+        return count(clusters.replace(cluster, new Entry(now, true)) != null);
     }
 
     /** Records that the stored reports could not be read. */
@@ -72,6 +73,16 @@ final class BackupReports {
     synchronized boolean isLost(String cluster) {
         Entry entry = clusters.get(cluster);
         return entry != null && entry.lost();
+    }
+
+    /** Increases with every report, and with every change that {@link #expect} or {@link #merge} makes. */
+    synchronized long revision() {
+        return revision;
+    }
+
+    private boolean count(boolean changed) {
+        revision += changed ? 1 : 0;
+        return changed;
     }
 
     synchronized boolean isEmpty() {
@@ -126,7 +137,7 @@ final class BackupReports {
                 clusters.computeIfPresent(cluster.getKey(), (name, own) -> own.merge(other));
             }
         }
-        return !before.equals(clusters);
+        return count(!before.equals(clusters));
     }
 
     private static JsonNode parse(byte[] encoded) {

@@ -2,76 +2,55 @@ package io.quorumwatch.backup;
 
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
+import io.quorumwatch.fleet.transport.SharedState;
 import io.quorumwatch.internal.disk.StateDirectory;
+import io.quorumwatch.internal.disk.StateFile;
 import io.quorumwatch.internal.time.AgentClock;
-import io.quorumwatch.internal.time.LoopMonitor;
-import io.quorumwatch.internal.time.OnContext;
-import io.quorumwatch.internal.time.PollLoop;
-import io.quorumwatch.internal.time.Timers;
 import io.vertx.core.Future;
-import io.vertx.core.VerticleBase;
-import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Receives the reports of backup jobs, persists them and shares them with the fleet, because a job may call any agent. Public methods may be
  * called from any thread once it is deployed.
  */
-public final class BackupTracker extends VerticleBase {
-
-    private static final String TOPIC = "backups";
+public final class BackupTracker extends SharedState {
 
     /** Fleet messages can be lost, so all reports are repeated within the pending period of {@code backup-overdue}. */
     private static final Duration REPEAT = Duration.ofSeconds(20);
 
-    private static final Logger logger = LoggerFactory.getLogger(BackupTracker.class);
-
-    private final BackupReports reports = new BackupReports();
-    private final @Nullable ReportStore store;
-    private final @Nullable FleetTransport fleet;
-    private final AgentClock clock;
+    private final BackupReports reports;
 
     /** The transport is null for a single agent. */
     public BackupTracker(
             AgentConfig config, @Nullable StateDirectory directory, @Nullable FleetTransport fleet, AgentClock clock) {
-        store = directory == null ? null : new ReportStore(directory, reports, clock::wall);
-        this.fleet = fleet;
-        this.clock = clock;
+        this(new BackupReports(), directory, fleet, clock);
         var unused = reports.expect(reporting(config), clock.wall());
     }
 
-    @Override
-    public Future<?> start() {
-        if (fleet != null) {
-            fleet.subscribe(TOPIC, (sender, message) -> context.runOnContext(now -> receive(sender, message)));
-            fleet.onMembership(agents -> share());
-            new PollLoop(Timers.of(vertx), clock, REPEAT, this::share).start(REPEAT, LoopMonitor.REST_PERIOD);
-        }
-        return reports.isEmpty() ? Future.succeededFuture() : persist().otherwiseEmpty();
+    BackupTracker(
+            BackupReports reports,
+            @Nullable StateDirectory directory,
+            @Nullable FleetTransport fleet,
+            AgentClock clock) {
+        super("backups/reports.json", "backups", REPEAT, directory, fleet, clock);
+        this.reports = reports;
     }
 
     /** Applies a reloaded configuration. */
     public Future<Void> configure(AgentConfig config) {
-        return reports.expect(reporting(config), clock.wall())
-                ? OnContext.run(context, this::persist).otherwiseEmpty()
-                : Future.succeededFuture();
+        return reports.expect(reporting(config), clock.wall()) ? flush().otherwiseEmpty() : Future.succeededFuture();
     }
 
     /** Records a successful backup. The result is false if the cluster expects no reports, and a failure if this one was not persisted. */
     public Future<Boolean> report(String cluster) {
-        if (!reports.report(cluster, clock.wall())) {
-            return Future.succeededFuture(false);
-        }
-        share();
-        return OnContext.run(context, this::persist).map(true);
+        return reports.report(cluster, clock.wall()) ? flush().map(true) : Future.succeededFuture(false);
     }
 
     BackupReports reports() {
@@ -85,30 +64,43 @@ public final class BackupTracker extends VerticleBase {
                 .collect(Collectors.toSet());
     }
 
-    private void share() {
-        if (fleet != null && !reports.isEmpty()) {
-            fleet.publish(TOPIC, Buffer.buffer(reports.toJson()));
+    /** Only the reports of expected clusters are restored, so the file is left alone until there is one. */
+    @Override
+    public synchronized void sync() throws IOException {
+        if (revision() > 0) {
+            super.sync();
         }
     }
 
-    private void receive(String sender, Buffer message) {
+    @Override
+    protected long revision() {
+        return reports.revision();
+    }
+
+    @Override
+    protected byte @Nullable [] encode() {
+        return reports.isEmpty() ? null : reports.toJson();
+    }
+
+    @Override
+    protected byte @Nullable [] encodeToShare(boolean all) {
+        return encode();
+    }
+
+    @Override
+    protected void merge(byte[] encoded, Path source) throws IOException {
+        var unused = reports.merge(encoded, source, clock.wall());
+    }
+
+    @Override
+    protected void restore(StateDirectory directory, StateFile<?> file) {
         try {
-            if (reports.merge(message.getBytes(), Path.of(TOPIC), clock.wall())) {
-                var unused = persist();
+            if (file.read().isPresent() || !Files.exists(file.path())) {
+                return;
             }
-        } catch (IOException | IllegalArgumentException unusable) {
-            logger.atDebug().addKeyValue("agent", sender).setCause(unusable).log("backup_reports_ignored");
+        } catch (IOException unreadable) {
+            // The save reads again, and reports the failure.
         }
-    }
-
-    private Future<Void> persist() {
-        ReportStore file = store;
-        if (file == null) {
-            return Future.succeededFuture();
-        }
-        return context.executeBlocking(() -> {
-            file.sync();
-            return null;
-        });
+        reports.markLost();
     }
 }

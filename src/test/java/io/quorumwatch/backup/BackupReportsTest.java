@@ -30,7 +30,7 @@ class BackupReportsTest {
 
     private BackupReports restoredAt(int hours) throws IOException {
         BackupReports reports = startedAt(hours);
-        new ReportStore(StateDirectories.of(directory), reports, () -> hour(hours)).sync();
+        StoredReports.sync(directory, reports, hour(hours));
         return reports;
     }
 

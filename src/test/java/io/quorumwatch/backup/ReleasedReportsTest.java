@@ -3,7 +3,6 @@ package io.quorumwatch.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.quorumwatch.internal.disk.StateDirectories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ class ReleasedReportsTest {
         BackupReports reports = new BackupReports();
         assertThat(reports.expect(Set.of("kv"), now)).isTrue();
 
-        new ReportStore(StateDirectories.of(journal), reports, () -> now).sync();
+        StoredReports.sync(journal, reports, now);
 
         ObjectMapper json = new ObjectMapper();
         assertThat(json.readTree(reports.toJson())).isEqualTo(json.readTree(released.toFile()));
@@ -37,7 +36,7 @@ class ReleasedReportsTest {
         BackupReports reports = new BackupReports();
         assertThat(reports.expect(Set.of("kv", "lab"), now)).isTrue();
 
-        new ReportStore(StateDirectories.of(journal), reports, () -> now).sync();
+        StoredReports.sync(journal, reports, now);
 
         ObjectMapper json = new ObjectMapper();
         assertThat(json.readTree(reports.toJson())).isEqualTo(json.readTree(RELEASED.toFile()));

@@ -6,10 +6,10 @@ import io.quorumwatch.history.ClusterRecords;
 import io.quorumwatch.history.RecordFile;
 import io.quorumwatch.history.RecordView;
 import io.quorumwatch.history.StatusStrip;
-import io.quorumwatch.incident.activity.ActivityFile;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.activity.IncidentEvent;
 import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.runtime.StoredActivity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +38,7 @@ class ReleasedActivityTest {
         copy("e58e805a", "incidents/activity.json");
         IncidentActivity activity = new IncidentActivity();
 
-        new ActivityFile(StateDirectories.of(journal), activity).sync();
+        StoredActivity.sync(StateDirectories.of(journal), activity);
 
         assertThat(activity.snapshot().acknowledgements()).singleElement().satisfies(acknowledgement -> {
             assertThat(acknowledgement.incident()).isEqualTo(INCIDENT);
@@ -81,7 +81,7 @@ class ReleasedActivityTest {
         copy("5764e7b9", "incidents/activity.json");
         IncidentActivity activity = new IncidentActivity();
 
-        new ActivityFile(StateDirectories.of(journal), activity).sync();
+        StoredActivity.sync(StateDirectories.of(journal), activity);
 
         assertThat(activity.snapshot().acknowledgements())
                 .singleElement()

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentState;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.internal.disk.StateDirectories;
+import io.quorumwatch.runtime.StoredActivity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -175,9 +176,9 @@ class IncidentActivityTest {
     void aDamagedFileIsMovedAsideAndReplaced(String content) throws IOException {
         Path file = store(content);
         activity.acknowledge(incident(0, "m0"), "ann", "disk", START);
-        new ActivityFile(StateDirectories.of(directory), activity).sync();
+        StoredActivity.sync(StateDirectories.of(directory), activity);
         IncidentActivity restored = new IncidentActivity();
-        new ActivityFile(StateDirectories.of(directory), restored).sync();
+        StoredActivity.sync(StateDirectories.of(directory), restored);
 
         assertThat(StateDirectories.of(directory).damagedFiles())
                 .singleElement()
@@ -190,7 +191,7 @@ class IncidentActivityTest {
         Path file = store("{\"format_version\":2}");
         activity.add(sent("kv-1", 0));
 
-        assertThatThrownBy(() -> new ActivityFile(StateDirectories.of(directory), activity).sync())
+        assertThatThrownBy(() -> StoredActivity.sync(StateDirectories.of(directory), activity))
                 .hasMessageContaining("format version 2");
         assertThat(file).hasContent("{\"format_version\":2}");
     }
