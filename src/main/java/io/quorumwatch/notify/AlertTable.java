@@ -101,7 +101,7 @@ public final class AlertTable {
                     : delivery.alert.content().at();
             Alert alert = change.apply(delivery.alert);
             replace(delivery, alert.withNews(alert.news().forgetting(due)).revised(changedAt));
-            delivery.sendFor(leading.row(), leading.duration());
+            delivery.messages.setReason(leading.row(), leading.duration());
         }
     }
 
@@ -116,11 +116,11 @@ public final class AlertTable {
         Alert before = delivery.alert;
         boolean reopened = before.resolved() && !next.resolved();
         if (next.resolved() || AlertRules.hasNewSymptom(before.content(), next.content())) {
-            delivery.heldUntilNanos = 0;
+            delivery.holds.reevaluation.end();
         }
         if (next.resolved() && !before.resolved()) {
             // The first agent has not had its turn for the resolution, however long an update has waited here.
-            delivery.standbySinceNanos = null;
+            delivery.holds.standby.restart();
         }
         delivery.reopened |= reopened;
         // The revisions of a new alert start again, and must not be mistaken for those of the resolution that it
@@ -133,7 +133,7 @@ public final class AlertTable {
                 delivery.revisedNanos = nanos.getAsLong();
             }
             if (before.severity() != next.severity() || before.resolved() != next.resolved()) {
-                delivery.forgetReason();
+                delivery.messages.forgetReason();
             }
             // A failing message must not regain the first place with every change of its text.
             if (delivery.isRejected() || before.severity() != next.severity() || before.resolved() != next.resolved()) {

@@ -5,17 +5,10 @@ import io.quorumwatch.bus.Severity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** One alert and how far its receiver has got with it. Only {@link #stored} survives a restart. Times are in nanoseconds since the start. */
 public final class Delivery {
-
-    /** After a start or a long pause, this is enough to evaluate a cluster and to outlast its recovery periods. */
-    public static final Duration REEVALUATION = Duration.ofSeconds(45);
-
-    /** The reason for a revision, which also stands for later ones until the receiver has accepted it. */
-    private record Cause(Reason reason, Duration waited, long revision) {}
 
     /** Identifies it among the deliveries of its receiver and alias. */
     final String channel;
@@ -77,41 +70,11 @@ public final class Delivery {
 
     final NewsTimer newsTimer = new NewsTimer();
 
-    /** Why its protocol keeps back news that is due; null if it does not. */
-    @Nullable
-    Reason newsHold;
+    // Parts that own their state.
 
-    // Holds for an alert that may be outdated. LateAlerts writes the first two, and Outbox the third.
+    public final DeliveryHolds holds = new DeliveryHolds();
 
-    /** Why its message is held back as of the latest choice of a request. */
-    LateAlerts.Hold hold = LateAlerts.Hold.NONE;
-
-    final LateAlerts.HoldTimer holdTimer = new LateAlerts.HoldTimer();
-
-    /** Since when its alert says that the cluster is down, without paging. */
-    private @Nullable Long downSinceNanos;
-
-    // The hold after a restart or pause. Receivers, Reconciler and RestoredAlerts start it, and AlertTable ends it.
-
-    /** No firing message is sent before this, because the alert comes from stored state that may be outdated. The limit is {@link #REEVALUATION}. */
-    long heldUntilNanos;
-
-    // A page that arrives late. UndeliveredPages writes these, and Reconciler defers the change.
-
-    /** The end or fall in severity that waits until the receiver has had the page. See {@link UndeliveredPages}. */
-    UndeliveredPages.@Nullable Change deferredChange;
-
-    /** Until when a page that arrived late stays open, if it is of a kind that is always sent. */
-    long openUntilNanos;
-
-    // The fleet's turns. The protocol writes these. A resolution and a reload restart the wait.
-
-    /** Since when this agent has been waiting for another one to send it. */
-    @Nullable
-    Long standbySinceNanos;
-
-    /** Whether this agent sends it whatever other agents have sent. */
-    boolean mustSendHere;
+    final DeliveryMessages messages = new DeliveryMessages(this);
 
     // State of one protocol. MessageProtocol writes the first. AlertmanagerProtocol and AlertTable write the second.
 
@@ -121,17 +84,6 @@ public final class Delivery {
     /** When the receiver ends the alert unless it gets it again. Null if it has not accepted the alert, or lets none expire. */
     @Nullable
     Instant expiresAt;
-
-    // The record of messages, which decides nothing. MessageRecorder writes the last.
-
-    /** Why it got a new revision; null if that follows from its state. */
-    private @Nullable Cause cause;
-
-    /** Its latest rendered message. */
-    private MessageRecorder.@Nullable Message message;
-
-    /** The message whose failure is on record; null once the receiver has accepted any. */
-    MessageRecorder.@Nullable Message failedMessage;
 
     Delivery(String channel, Alert alert) {
         this.channel = channel;
@@ -219,10 +171,6 @@ public final class Delivery {
         return destination;
     }
 
-    public LateAlerts.Hold hold() {
-        return hold;
-    }
-
     public long revisedNanos() {
         return revisedNanos;
     }
@@ -243,20 +191,8 @@ public final class Delivery {
         return sentNanos != null && sentNanos > nanos;
     }
 
-    public boolean awaitsReevaluation(long nanos) {
-        return nanos < heldUntilNanos;
-    }
-
     public boolean isPending() {
         return alert.revision() != delivered && (!retired || alert.resolved());
-    }
-
-    /** Returns when its alert ended, if its resolution is deferred. */
-    @Nullable
-    Instant endedAt() {
-        return deferredChange != null && deferredChange.next().resolved()
-                ? deferredChange.next().content().at()
-                : null;
     }
 
     /** Whether its message would open the alert at the receiver, or raise its severity. */
@@ -287,78 +223,21 @@ public final class Delivery {
         return !opened && alert.revision() == 0;
     }
 
-    public void holdNews(@Nullable Reason reason) {
-        newsHold = reason;
-    }
-
     /** Sets why its present revision is sent. */
     public void sendFor(Reason reason) {
-        sendFor(reason, Duration.ZERO);
+        messages.setReason(reason, Duration.ZERO);
     }
 
-    void sendFor(Reason reason, Duration waited) {
-        cause = new Cause(reason, waited, alert.revision());
-    }
-
-    void forgetReason() {
-        cause = null;
-    }
-
-    /** Returns why its present revision is sent. Until a page has arrived, no later news is its reason. */
+    /** Returns why its present revision is sent. */
     public Reason reason() {
-        if (alert.resolved()) {
-            return MissedAlerts.message(alert.content()) == null
-                    ? DeliveryReason.RESOLVED
-                    : DeliveryReason.MISSED_ALERTS;
-        }
-        if (alert.reasons().opensKey()) {
-            return DeliveryReason.FURTHER_REASON;
-        }
-        boolean pages = alert.severity().pages();
-        if (cause != null
-                && cause.revision() > delivered
-                && !(cause.reason() instanceof NewsRow && pages && opensOrRaises())) {
-            return cause.reason();
-        }
-        if (opened && acceptedSeverity != null && alert.severity().compareTo(acceptedSeverity) < 0) {
-            return NewsRow.IMPROVEMENT;
-        }
-        return pages ? NewsRow.PAGE : NewsRow.WARNING;
-    }
-
-    /** Records that a message is rendered from its present revision. */
-    void rendering(Integration.Occasion occasion, Reason reason) {
-        Duration waited = cause != null && cause.reason().equals(reason) && cause.revision() > delivered
-                ? cause.waited()
-                : Duration.ZERO;
-        message = MessageRecorder.Message.of(alert, occasion, reason, waited);
-    }
-
-    MessageRecorder.Message message() {
-        return Objects.requireNonNull(message);
-    }
-
-    /** Starts or stops the wait of {@link #awaitsOutagePage}. */
-    void trackOutagePage(long nanos) {
-        downSinceNanos =
-                Outages.isAboutToPage(alert.content()) ? Objects.requireNonNullElse(downSinceNanos, nanos) : null;
-    }
-
-    /** "Is down" is not sent as a warning while its page is seconds away. The wait is bounded, because a user can turn that page off. */
-    public boolean awaitsOutagePage(long nanos) {
-        return downSinceNanos != null && nanos - downSinceNanos < NewsRule.OUTAGE_PAGE_WITHIN.toNanos();
-    }
-
-    @Nullable
-    Long outagePageDueNanos() {
-        return downSinceNanos == null ? null : downSinceNanos + NewsRule.OUTAGE_PAGE_WITHIN.toNanos();
+        return messages.reason();
     }
 
     /** Records that the receiver has this revision, from this agent or from another. */
     public void accepted(Alert sent, boolean sentHere, long nanos) {
-        UndeliveredPages.onAccepted(this, sent, nanos);
+        holds.latePage.onAccepted(this, sent, nanos);
         delivered = sent.revision();
-        mustSendHere &= isPending();
+        holds.standby.onAccepted(isPending());
         acceptedSeverity = sent.resolved() ? null : sent.severity();
         opened = !sent.resolved();
         reopened &= isPending();
@@ -366,21 +245,12 @@ public final class Delivery {
         mayBeOpen = false;
         sentContent = sentHere ? sent.content() : null;
         sentNanos = sentHere ? nanos : null;
-        standbySinceNanos = null;
-        failedMessage = null;
+        messages.onAccepted();
         retries.reset();
     }
 
     public void sendAt(long nanos) {
         retries.sendAt(nanos);
-    }
-
-    public long heldUntilNanos() {
-        return heldUntilNanos;
-    }
-
-    public void holdUntil(long nanos) {
-        heldUntilNanos = nanos;
     }
 
     public @Nullable Instant expiresAt() {
@@ -389,10 +259,6 @@ public final class Delivery {
 
     public void expireAt(@Nullable Instant time) {
         expiresAt = time;
-    }
-
-    public void sendHere() {
-        mustSendHere = true;
     }
 
     public void markTried() {

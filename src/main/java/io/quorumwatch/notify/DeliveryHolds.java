@@ -1,106 +1,142 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.notify.HeldMessage.Effect;
-import io.quorumwatch.notify.Integration.Occasion;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.Optional;
+import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads why a delivery has sent nothing yet from the results that its rows and holds have left on it. It decides nothing.
+ * Everything that can hold back one {@link Delivery}, for example an alert that may no longer be true after the agent's own network has
+ * failed. The limits run side by side, and no further failure restarts one. Times are in nanoseconds since the start.
  *
- * <p>The agent holds back an alert that may no longer be true, for example after its own network has failed. Each such hold has a limit, which no
- * further failure restarts:
- *
- * <ul>
- *   <li>The alert reports a cluster that the agent cannot see, and a connection to the receiver has failed too: one scrape after the first
- *       good connection, until that has failed, or for {@code poll-every}, {@code scrape-timeout} and 4 s.
- *   <li>It reports that another receiver is failing: two minutes after the first good connection.
- *   <li>It is late, and its conditions are recovering: their recovery period. If one becomes true again, it leaves at once.
- *   <li>It comes from stored state, and has no record of a delivery, or one that is incomplete or over four minutes old: 45 s.
- *   <li>Alertmanager accepted it before a restart, or a pause of 15 s or more: until a scrape confirms the fault, at most 45 s. If it still
- *       fires there, it leaves 13 s before it would expire. An outage alert waits on while the cluster serves and nothing else pages.
- *   <li>It says "is down", but is not a page yet: 15 s.
- *   <li>It is left to another agent of the fleet: 10 s for each agent that ranks higher, up to 30 s. A change of rank adds up to 20 s.
- * </ul>
- *
- * <p>A new hold needs a {@link DeliveryReason} and a case here.
+ * <p>A new hold needs a field here, a {@link DeliveryReason} and a case in {@link HoldReasons}.
  */
-record DeliveryHolds(Outbox outbox, DeliveryProtocol protocol) {
+public final class DeliveryHolds {
 
-    /** Empty if it has nothing to send, or if its message is on its way. */
-    Optional<HeldMessage> of(Delivery delivery) {
-        if (delivery.isPending()) {
-            return ofMessage(delivery);
+    /**
+     * The alert comes from stored state, and has no record of a delivery, or one that is incomplete or over four minutes old: 45 s.
+     *
+     * <p>Or Alertmanager accepted it before a restart, or a pause of 15 s or more: until a scrape confirms the fault, at most 45 s. If it
+     * still fires there, it leaves 13 s before it would expire. An outage alert waits on while the cluster serves and nothing else pages.
+     */
+    public final Reevaluation reevaluation = new Reevaluation();
+
+    /** It says "is down", but is not a page yet: 15 s. */
+    public final OutagePage outagePage = new OutagePage();
+
+    /** It is left to another agent of the fleet: 10 s for each agent that ranks higher, up to 30 s. A change of rank adds up to 20 s. */
+    public final Standby standby = new Standby();
+
+    /**
+     * Its fault may be over.
+     *
+     * <ul>
+     *   <li>It reports a cluster that the agent cannot see, and a connection to the receiver has failed too: one scrape after the first
+     *       good connection, until that has failed, or for {@code poll-every}, {@code scrape-timeout} and 4 s.
+     *   <li>It reports that another receiver is failing: two minutes after the first good connection.
+     *   <li>It is late, and its conditions are recovering: their recovery period. If one becomes true again, it leaves at once.
+     * </ul>
+     */
+    public final LateAlerts.State late = new LateAlerts.State();
+
+    /** Its end or its fall in severity waits for a page that arrives late: a minute after that has arrived, or a day if it never does. */
+    final UndeliveredPages.State latePage = new UndeliveredPages.State();
+
+    /** Its protocol keeps back news that is due, within a limit of its own. */
+    public final ProtocolHold news = new ProtocolHold();
+
+    DeliveryHolds() {}
+
+    /** Holds firing messages until the cluster has been evaluated again. */
+    public static final class Reevaluation {
+
+        /** After a start or a long pause, this is enough to evaluate a cluster and to outlast its recovery periods. */
+        public static final Duration LIMIT = Duration.ofSeconds(45);
+
+        private long untilNanos;
+
+        public boolean isActive(long nanos) {
+            return nanos < untilNanos;
         }
-        if (delivery.deferredChange != null) {
-            String status = Occasion.UPDATE.title(delivery.deferredChange.next());
-            return held(delivery, status, DeliveryReason.LATE_PAGE, delivery.openUntilNanos, Effect.DELAYS_UPDATE);
+
+        public long untilNanos() {
+            return untilNanos;
         }
-        boolean upToDate = delivery.alert.resolved()
-                || delivery.retired
-                || (protocol.sendsEveryChange() && !delivery.isUnannounced());
-        return upToDate ? Optional.empty() : ofNews(delivery);
+
+        public void holdUntil(long nanos) {
+            untilNanos = nanos;
+        }
+
+        public void end() {
+            untilNanos = 0;
+        }
     }
 
-    /** A firing message counts as that of a fault, because it continues the wait of the news that made it due. */
-    private Optional<HeldMessage> ofMessage(Delivery delivery) {
-        long nanos = outbox.shared().nanos();
-        boolean firing = !delivery.alert.resolved();
-        if (firing && delivery.awaitsReevaluation(nanos)) {
-            return held(delivery, DeliveryReason.REEVALUATION, delivery.heldUntilNanos, firing);
-        }
-        if (delivery.awaitsOutagePage(nanos)) {
-            return held(delivery, NewsRow.OUTAGE, delivery.outagePageDueNanos(), firing);
+    /** Keeps "is down" from being sent as a warning while its page is seconds away. It has a limit, because a user can turn that page off. */
+    public static final class OutagePage {
+
+        private @Nullable Long untilNanos;
+
+        /** Begins or ends the hold. */
+        void track(Alert alert, long nanos) {
+            untilNanos = Outages.isAboutToPage(alert.content())
+                    ? Objects.requireNonNullElse(untilNanos, nanos + NewsRule.OUTAGE_PAGE_WITHIN.toNanos())
+                    : null;
         }
 
-        return switch (delivery.hold) {
-            case RECOVERING -> held(delivery, DeliveryReason.RECOVERING, null, firing);
-            case UNCONFIRMED -> held(delivery, DeliveryReason.UNCONFIRMED, null, firing);
-            case NONE ->
-                delivery.failedMessage != null || outbox.attempts().isFailing()
-                        ? held(
-                                delivery,
-                                DeliveryReason.RETRY,
-                                delivery.retries.dueNanos() > nanos ? delivery.retries.dueNanos() : null,
-                                firing)
-                        : Optional.empty();
-        };
+        public boolean isActive(long nanos) {
+            return untilNanos != null && nanos - untilNanos < 0;
+        }
+
+        @Nullable
+        Long untilNanos() {
+            return untilNanos;
+        }
     }
 
-    private Optional<HeldMessage> ofNews(Delivery delivery) {
-        boolean first = delivery.isUnannounced();
-        Optional<NewsTimer.Timed> next = delivery.newsTimer.next();
-        boolean fault = first || next.filter(news -> news.rule().reportsFault()).isPresent();
-        Reason hold = delivery.newsHold;
-        if (hold != null
-                && next.filter(news -> news.dueNanos() <= outbox.shared().nanos())
-                        .isPresent()) {
-            return held(delivery, hold, null, fault);
+    /** Gives the agents that rank higher their turn. */
+    public static final class Standby {
+
+        private @Nullable Long sinceNanos;
+        private boolean waived;
+
+        /** Begins the wait unless it has begun, and returns how long it has lasted. */
+        Duration waited(long nanos) {
+            sinceNanos = Objects.requireNonNullElse(sinceNanos, nanos);
+            return Duration.ofNanos(nanos - sinceNanos);
         }
-        if (next.isPresent()) {
-            return held(delivery, next.get().rule().row(), next.get().dueNanos(), fault);
+
+        void restart() {
+            sinceNanos = null;
         }
-        return first && delivery.alert.news().says(Statement.ROUTINE)
-                ? held(delivery, NewsRow.ABSENCE_GRACE, null, true)
-                : Optional.empty();
+
+        /** Has this agent send the alert whatever other agents have sent, until the receiver is up to date. */
+        public void waive() {
+            waived = true;
+        }
+
+        boolean isWaived() {
+            return waived;
+        }
+
+        void onAccepted(boolean stillPending) {
+            waived &= stillPending;
+            restart();
+        }
     }
 
-    private Optional<HeldMessage> held(Delivery delivery, Reason reason, @Nullable Long untilNanos, boolean fault) {
-        String status = (delivery.opened ? Occasion.UPDATE : Occasion.FIRST).title(delivery.alert);
-        Effect effect = fault ? Effect.HIDES_FAULT : Effect.DELAYS_UPDATE;
-        return held(
-                delivery, status, reason, untilNanos, delivery.failedMessage != null ? Effect.FOLLOWS_FAILURE : effect);
-    }
+    /** A protocol's latest decision on news that is due. */
+    public static final class ProtocolHold {
 
-    private Optional<HeldMessage> held(
-            Delivery delivery, String status, Reason reason, @Nullable Long untilNanos, Effect effect) {
-        DeliveryContext shared = outbox.shared();
-        Instant until = untilNanos == null
-                ? null
-                : shared.clock().wall().plusNanos(untilNanos - shared.nanos()).truncatedTo(ChronoUnit.SECONDS);
-        Alert alert = delivery.alert;
-        return Optional.of(new HeldMessage(alert.cluster(), alert.content().id(), status, reason, until, effect));
+        private @Nullable Reason reason;
+
+        /** Null ends the hold. */
+        public void set(@Nullable Reason next) {
+            reason = next;
+        }
+
+        @Nullable
+        Reason reason() {
+            return reason;
+        }
     }
 }

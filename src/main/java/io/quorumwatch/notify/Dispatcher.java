@@ -45,7 +45,7 @@ final class Dispatcher {
     /** After a start, this is enough to find the agent's own failures again. */
     static final Duration AGENT_REEVALUATION = Duration.ofMinutes(3);
 
-    /** After so long an absence, every stored alert waits for the {@link Delivery#REEVALUATION}. */
+    /** After so long an absence, every stored alert waits for the {@link DeliveryHolds#reevaluation}. */
     private static final Duration STATE_OUTDATED_AFTER = Duration.ofMinutes(4);
 
     private final DeliveryContext shared;
@@ -109,7 +109,7 @@ final class Dispatcher {
         labels = settings.labels();
         // A receiver whose settings change keeps only what is stored of its alerts, as after a restart.
         receivers.forEach((receiver, sender) -> sender.table().all().stream()
-                .filter(each -> each.deferredChange != null)
+                .filter(each -> each.holds.latePage.deferred() != null)
                 .forEach(each -> unconfirmed.put(each.alert.alias(), each.alert.cluster())));
         receivers.useCoverage(new Coverage(plans.values(), labels));
         receivers.configure(settings);
@@ -218,7 +218,7 @@ final class Dispatcher {
             update(own);
         }
         Duration watching = Duration.ofNanos(shared.nanos() - watchingSinceNanos);
-        if (shared.gate().isCurrent() && watching.compareTo(Delivery.REEVALUATION) >= 0) {
+        if (shared.gate().isCurrent() && watching.compareTo(DeliveryHolds.Reevaluation.LIMIT) >= 0) {
             unconfirmed.entrySet().removeIf(each -> confirm(each.getKey(), each.getValue(), watching));
             unrecorded.removeIf(this::reconcileUnrecorded);
         }
@@ -365,7 +365,7 @@ final class Dispatcher {
     }
 
     private long afterReevaluation() {
-        return shared.nanos() + Delivery.REEVALUATION.toNanos();
+        return shared.nanos() + DeliveryHolds.Reevaluation.LIMIT.toNanos();
     }
 
     private Instant now() {

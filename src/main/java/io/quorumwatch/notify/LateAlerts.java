@@ -54,6 +54,17 @@ public final class LateAlerts {
         }
     }
 
+    /** One delivery's hold. */
+    public static final class State {
+        private final HoldTimer timer = new HoldTimer();
+        private Hold hold = Hold.NONE;
+
+        /** As of the latest choice of a request. */
+        public Hold hold() {
+            return hold;
+        }
+    }
+
     /** An alert that goes out sooner is sent as its rule fired it, even if the event behind it has already passed. */
     private static final Duration LATE = Duration.ofSeconds(2);
 
@@ -76,19 +87,20 @@ public final class LateAlerts {
     /** Sets the delivery's hold as of now. */
     void update(Delivery delivery) {
         Alert alert = delivery.alert;
+        State state = delivery.holds.late;
         if (alert.resolved() || !delivery.isPending() || !delivery.opensOrRaises()) {
-            delivery.holdTimer.reset();
-            delivery.hold = Hold.NONE;
+            state.timer.reset();
+            state.hold = Hold.NONE;
             return;
         }
-        Hold hold = advance(delivery.holdTimer, alert);
+        Hold hold = advance(state.timer, alert);
         if (isRecovering(alert) && shared.nanos() - delivery.revisedNanos >= LATE.toNanos()) {
             hold = Hold.RECOVERING;
         }
         boolean exempt = hold != Hold.NONE
                 && !alert.cluster().equals(ClusterConfig.AGENT)
                 && isAlwaysSent(alert, shared.context(alert).conditions());
-        delivery.hold = exempt ? Hold.NONE : hold;
+        state.hold = exempt ? Hold.NONE : hold;
     }
 
     /** Advances the timer of a message about this alert, and returns whether the message is {@link Hold#UNCONFIRMED}. */

@@ -55,7 +55,7 @@ public final class MessageRecorder {
 
     /** Adds an accepted message to its incident's timeline. A receiver that gets every change appears once for each status. */
     public void notified(Delivery delivery, Alert sent, boolean everyChange) {
-        Message message = delivery.message();
+        Message message = delivery.messages.latest();
         String status = everyChange ? Occasion.FIRST.title(sent) : message.status();
         Severity severity = everyChange ? (sent.resolved() ? null : sent.severity()) : message.severity();
         addOnce(
@@ -79,12 +79,10 @@ public final class MessageRecorder {
      * @param decisive whether the receiver depends on this agent for it
      */
     void failed(Delivery delivery, String error, boolean decisive) {
-        Message message = delivery.message();
-        if (message.equals(delivery.failedMessage)) {
+        if (!delivery.messages.onFailed()) {
             return;
         }
-
-        delivery.failedMessage = message;
+        Message message = delivery.messages.latest();
         log(Outcome.FAILED, message, error);
         if (decisive && !message.reason().onlyRefreshes()) {
             MessageStatus status = new MessageStatus(message.status(), message.severity(), false);

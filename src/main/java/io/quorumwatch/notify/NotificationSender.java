@@ -135,7 +135,7 @@ final class NotificationSender {
         for (Delivery each : table().all()) {
             each.retries.reset();
             // All agents of a fleet reload at about the same time, and only the first should retry.
-            each.standbySinceNanos = null;
+            each.holds.standby.restart();
         }
         probeAtNanos = 0;
         heldRejection = null;
@@ -265,7 +265,7 @@ final class NotificationSender {
     private void recordMessages(Notification notification, @Nullable Throwable error) {
         notification.alerts().forEach((delivery, alert) -> {
             if (error == null) {
-                outbox.recorder().sent(delivery.message());
+                outbox.recorder().sent(delivery.messages.latest());
             } else {
                 boolean decisive = !protocol.sendsEveryChange() || shared.notifies(alert.cluster());
                 outbox.recorder().failed(delivery, String.valueOf(error.getMessage()), decisive);
@@ -273,7 +273,7 @@ final class NotificationSender {
 
             // A pager shows nobody the resolution of an alert that it never had.
             boolean unseen = alert.resolved() && !delivery.opened && protocol.sendsEndedPages();
-            if (!unseen && !delivery.message().reason().onlyRefreshes()) {
+            if (!unseen && !delivery.messages.latest().reason().onlyRefreshes()) {
                 outbox.silences().end(alert.cluster());
             }
         });

@@ -94,33 +94,33 @@ public final class Outbox {
         for (Delivery each : table.all()) {
             late.update(each);
             if (hasMessage.test(each) && isConfirmedAfterRestart(each)) {
-                each.trackOutagePage(shared.nanos());
+                each.holds.outagePage.track(each.alert, shared.nanos());
             }
         }
     }
 
-    /** Returns those deliveries that wait for no timer, the most urgent first. Their {@link Delivery#hold} still applies. */
+    /** Returns those deliveries that wait for no timer, the most urgent first. Their {@link DeliveryHolds#late} hold still applies. */
     public List<Delivery> due(Predicate<Delivery> hasMessage) {
         long nanos = shared.nanos();
         return table.all().stream()
                 .filter(hasMessage)
                 .filter(each -> isConfirmedAfterRestart(each)
-                        && !each.awaitsOutagePage(nanos)
+                        && !each.holds.outagePage.isActive(nanos)
                         && nanos >= each.retries.dueNanos())
                 .sorted(MOST_URGENT_FIRST)
                 .toList();
     }
 
     private boolean isConfirmedAfterRestart(Delivery delivery) {
-        return delivery.alert.resolved() || !delivery.awaitsReevaluation(shared.nanos());
+        return delivery.alert.resolved() || !delivery.holds.reevaluation.isActive(shared.nanos());
     }
 
     /** Returns null if the message cannot be formatted. It is then put aside like a rejected one, so that the others go on. */
     public @Nullable String render(
             Delivery delivery, Integration.Occasion occasion, Reason reason, Function<ClusterContext, String> format) {
-        delivery.rendering(occasion, reason);
+        delivery.messages.onRendering(occasion, reason);
         Alert alert = delivery.alert;
-        ClusterContext context = shared.context(alert).ended(delivery.endedAt());
+        ClusterContext context = shared.context(alert).ended(delivery.holds.latePage.endedAt());
         Optional<String> body = context.conditions()
                 .barrier()
                 .call("message formatting", () -> Optional.of(format.apply(context)), Optional::empty);
@@ -187,13 +187,13 @@ public final class Outbox {
     boolean isBehind() {
         return table.all().stream()
                 .filter(each -> !(each.alert.resolved() && ClusterConfig.AGENT.equals(each.alert.cluster())))
-                .anyMatch(each -> each.isPending() && each.hold == Hold.NONE);
+                .anyMatch(each -> each.isPending() && each.holds.late.hold() == Hold.NONE);
     }
 
     /** Whether the receiver is missing the page of a cluster whose fault may still exist. */
     boolean missesPage() {
         return table.all().stream()
-                .filter(each -> each.isPending() && each.hold != Hold.RECOVERING)
+                .filter(each -> each.isPending() && each.holds.late.hold() != Hold.RECOVERING)
                 .anyMatch(each -> !each.alert.resolved()
                         && each.alert.severity().pages()
                         && !ClusterConfig.AGENT.equals(each.alert.cluster()));
@@ -203,8 +203,8 @@ public final class Outbox {
     boolean awaitsProbe() {
         return table.all().stream()
                 .filter(Delivery::isPending)
-                .anyMatch(each ->
-                        each.hold == Hold.UNCONFIRMED || (each.hold == Hold.RECOVERING && attempts.isFailing()));
+                .anyMatch(each -> each.holds.late.hold() == Hold.UNCONFIRMED
+                        || (each.holds.late.hold() == Hold.RECOVERING && attempts.isFailing()));
     }
 
     public boolean isOlder(Alert resolved, Duration age) {

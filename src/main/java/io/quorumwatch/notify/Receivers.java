@@ -105,8 +105,8 @@ final class Receivers {
     void restore(Collection<StoredAlert> alerts, long heldUntilNanos) {
         alerts.forEach(each -> shared.store().remove(each.key()));
         assign(alerts, senders.keySet(), (sender, delivery) -> {
-            delivery.heldUntilNanos = heldUntilNanos;
-            sender.protocol().restored(delivery, shared.nanos() + Delivery.REEVALUATION.toNanos());
+            delivery.holds.reevaluation.holdUntil(heldUntilNanos);
+            sender.protocol().restored(delivery, shared.nanos() + DeliveryHolds.Reevaluation.LIMIT.toNanos());
         });
     }
 

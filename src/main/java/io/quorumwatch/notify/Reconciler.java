@@ -92,21 +92,18 @@ final class Reconciler {
         if (next == null) {
             return;
         }
-        if (delivery != null) {
-            boolean deferred = protocol.sendsEndedPages()
-                    && undelivered.defers(delivery, next, rules.context().conditions());
-            delivery.deferredChange =
-                    deferred ? new UndeliveredPages.Change(next, () -> update(incident, rules.context(), 0)) : null;
-            if (deferred) {
-                return;
-            }
+        if (delivery != null
+                && protocol.sendsEndedPages()
+                && undelivered.defer(
+                        delivery, next, rules.context().conditions(), () -> update(incident, rules.context(), 0))) {
+            return;
         }
         if (!next.resolved()) {
             next = protocol.prepare(delivery, identified(next, rules, openAlert(delivery)));
         }
         if (delivery == null) {
             delivery = table.create(slot, next);
-            delivery.heldUntilNanos = heldUntilNanos;
+            delivery.holds.reevaluation.holdUntil(heldUntilNanos);
             delivery.untried = true;
             delivery.revisedNanos = shared.nanos();
             protocol.apply(delivery, next);

@@ -95,12 +95,10 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
             settle(delivery);
             return null;
         }
-        long standbySince = Objects.requireNonNullElse(delivery.standbySinceNanos, shared.nanos());
-        delivery.standbySinceNanos = standbySince;
-        if (!isThisAgentsTurn(delivery, standbySince)) {
+        if (!isThisAgentsTurn(delivery)) {
             return null;
         }
-        if (delivery.hold != Hold.NONE) {
+        if (delivery.holds.late.hold() != Hold.NONE) {
             delivery.untried = false;
             return null;
         }
@@ -115,9 +113,10 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
         return !isSentByEveryAgent(delivery) && hasReceipt(delivery.alert);
     }
 
-    private boolean isThisAgentsTurn(Delivery delivery, long standbySinceNanos) {
+    private boolean isThisAgentsTurn(Delivery delivery) {
+        Duration waited = delivery.holds.standby.waited(shared.nanos());
         return isSentByEveryAgent(delivery)
-                || (shared.nanos() - standbySinceNanos >= standbyDelay(delivery).toNanos()
+                || (waited.compareTo(standbyDelay(delivery)) >= 0
                         && !shared.gate().awaitsReceipts(delivery.alert.cluster()));
     }
 
@@ -128,7 +127,7 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
     }
 
     private static boolean isSentByEveryAgent(Delivery delivery) {
-        return delivery.retired || delivery.mustSendHere;
+        return delivery.retired || delivery.holds.standby.isWaived();
     }
 
     /** Completes a delivery that another agent has made. */

@@ -18,7 +18,40 @@ final class UndeliveredPages {
     private static final Duration LATE = Duration.ofSeconds(10);
 
     /** The alert that a delivery should have, and how to bring it there. */
-    record Change(Alert next, Runnable apply) {}
+    private record Change(Alert next, Runnable apply) {}
+
+    /** One delivery's hold. */
+    static final class State {
+        private @Nullable Change change;
+        private long openUntilNanos;
+
+        /** The alert with the end or the lower severity that waits until the receiver has had the page; null if none does. */
+        @Nullable
+        Alert deferred() {
+            return change == null ? null : change.next();
+        }
+
+        /** Returns when the alert ended, if its resolution is deferred. */
+        @Nullable
+        Instant endedAt() {
+            return change != null && change.next().resolved()
+                    ? change.next().content().at()
+                    : null;
+        }
+
+        /** Until when a page that arrived late stays open. */
+        long openUntilNanos() {
+            return openUntilNanos;
+        }
+
+        /** Call before the delivery records that its receiver has accepted this alert, from any agent. */
+        void onAccepted(Delivery delivery, Alert sent, long nanos) {
+            boolean late = change != null || delivery.restored || nanos - delivery.revisedNanos >= LATE.toNanos();
+            if (sent.pages() && delivery.opensOrRaises() && late) {
+                openUntilNanos = nanos + OPEN_FOR.toNanos();
+            }
+        }
+    }
 
     private final LongSupplier nanos;
 
@@ -27,18 +60,11 @@ final class UndeliveredPages {
         this.nanos = nanos;
     }
 
-    /** Whether the change of the delivery to {@code next} must wait. */
-    boolean defers(Delivery delivery, Alert next, ConditionLookup lookup) {
-        return !next.pages() && mustStayOpen(delivery) && LateAlerts.isAlwaysSent(delivery.alert, lookup);
-    }
-
-    /** Call before the delivery records that its receiver has accepted this alert, from any agent. */
-    static void onAccepted(Delivery delivery, Alert sent, long nanos) {
-        boolean late =
-                delivery.deferredChange != null || delivery.restored || nanos - delivery.revisedNanos >= LATE.toNanos();
-        if (sent.pages() && delivery.opensOrRaises() && late) {
-            delivery.openUntilNanos = nanos + OPEN_FOR.toNanos();
-        }
+    /** Returns whether the change of the delivery to {@code next} must wait. If so, {@code apply} runs when it is due. */
+    boolean defer(Delivery delivery, Alert next, ConditionLookup lookup, Runnable apply) {
+        boolean waits = !next.pages() && mustStayOpen(delivery) && LateAlerts.isAlwaysSent(delivery.alert, lookup);
+        delivery.holds.latePage.change = waits ? new Change(next, apply) : null;
+        return waits;
     }
 
     /** The rest of such a page is in the present tense, so its title says that it has ended. */
@@ -48,15 +74,16 @@ final class UndeliveredPages {
 
     /** Applies the deferred change once the page has been open for long enough, or has been given up. */
     void resumeIfDue(Delivery delivery) {
-        Change change = delivery.deferredChange;
+        Change change = delivery.holds.latePage.change;
         if (change != null && !mustStayOpen(delivery)) {
-            delivery.deferredChange = null;
+            delivery.holds.latePage.change = null;
             change.apply().run();
         }
     }
 
     private boolean mustStayOpen(Delivery delivery) {
-        return isUndelivered(delivery) || (delivery.alert.pages() && nanos.getAsLong() < delivery.openUntilNanos);
+        return isUndelivered(delivery)
+                || (delivery.alert.pages() && nanos.getAsLong() < delivery.holds.latePage.openUntilNanos);
     }
 
     private boolean isUndelivered(Delivery delivery) {

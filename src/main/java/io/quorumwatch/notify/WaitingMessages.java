@@ -103,7 +103,7 @@ final class WaitingMessages {
     }
 
     private List<HeldMessage> heldAt(NotificationSender sender) {
-        DeliveryHolds holds = new DeliveryHolds(sender.outbox(), sender.protocol());
+        HoldReasons holds = new HoldReasons(sender.outbox(), sender.protocol());
         return Stream.concat(
                         open.all().stream().flatMap(change -> inWindow(sender.outbox(), change).stream()),
                         sender.table().all().stream().flatMap(delivery -> holds.of(delivery).stream()))

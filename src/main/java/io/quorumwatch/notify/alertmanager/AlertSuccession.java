@@ -81,7 +81,8 @@ public record AlertSuccession(List<Delivery> deliveries) {
     boolean waits(Delivery delivery, Instant now, long nanos) {
         Alert alert = delivery.alert();
         if (alert.resolved() && !delivery.isPending()) {
-            return deliveries.stream().anyMatch(each -> !each.alert().resolved() && each.awaitsReevaluation(nanos));
+            return deliveries.stream()
+                    .anyMatch(each -> !each.alert().resolved() && each.holds.reevaluation.isActive(nanos));
         }
         if (!delivery.isPending() || alert.audience() != Channel.ON_CALL.audience()) {
             return false;
@@ -89,9 +90,9 @@ public record AlertSuccession(List<Delivery> deliveries) {
         if (alert.resolved()) {
             return Stream.concat(firing(Channel.OUTAGE), firing(Channel.ON_CALL))
                     .anyMatch(each -> each.isPending()
-                            && (each.awaitsReevaluation(nanos)
-                                    || each.hold() == LateAlerts.Hold.UNCONFIRMED
-                                    || each.awaitsOutagePage(nanos)));
+                            && (each.holds.reevaluation.isActive(nanos)
+                                    || each.holds.late.hold() == LateAlerts.Hold.UNCONFIRMED
+                                    || each.holds.outagePage.isActive(nanos)));
         }
         // The upper bound keeps a step back of the clock from holding a warning.
         return !alert.severity().pages()
@@ -110,7 +111,8 @@ public record AlertSuccession(List<Delivery> deliveries) {
         return deliveries.stream()
                 .filter(each -> !each.isPending()
                         && !each.isUnannounced()
-                        && (each.alert().resolved() || (!each.awaitsReevaluation(nanos) && !each.isRejected())));
+                        && (each.alert().resolved()
+                                || (!each.holds.reevaluation.isActive(nanos) && !each.isRejected())));
     }
 
     private Stream<Delivery> firing(Channel channel) {

@@ -147,7 +147,8 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         restored.release();
         outbox.updateHolds(this::hasMessage);
         List<Delivery> due = outbox.due(this::hasMessage).stream()
-                .filter(each -> each.hold() == Hold.NONE && !succession(each).waits(each, now, shared.nanos()))
+                .filter(each ->
+                        each.holds.late.hold() == Hold.NONE && !succession(each).waits(each, now, shared.nanos()))
                 .toList();
         return due.isEmpty() ? null : render(batch(due), now);
     }

@@ -40,7 +40,8 @@ record LabelSets(AlertTable table, Receipts receipts) {
 
     void end(Delivery delivery, Instant at, @Nullable Resolution resolution) {
         // If Alertmanager's clock is a moment behind, the end of an alert that it never had would open that alert.
-        boolean withheld = delivery.hold() != LateAlerts.Hold.NONE && delivery.isPending() && !delivery.mayBeOpen();
+        boolean withheld =
+                delivery.holds.late.hold() != LateAlerts.Hold.NONE && delivery.isPending() && !delivery.mayBeOpen();
         if (delivery.isUnannounced() || withheld) {
             return;
         }

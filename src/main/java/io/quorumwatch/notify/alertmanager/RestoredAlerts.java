@@ -7,6 +7,7 @@ import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertTable;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryContext;
+import io.quorumwatch.notify.DeliveryHolds;
 import io.quorumwatch.notify.Outages;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,7 @@ final class RestoredAlerts {
             holds.replaceAll((delivery, hold) -> new Hold(hold.otherNanos(), hold.limitNanos(), settled));
             table.all().stream()
                     .filter(each -> !each.alert().resolved() && !holds.containsKey(each))
-                    .forEach(each -> hold(each, ranNanos + Delivery.REEVALUATION.toNanos(), settled));
+                    .forEach(each -> hold(each, ranNanos + DeliveryHolds.Reevaluation.LIMIT.toNanos(), settled));
         }
     }
 
@@ -76,8 +77,8 @@ final class RestoredAlerts {
         if (expiry == null || delivery.alert().cluster().equals(ClusterConfig.AGENT)) {
             return;
         }
-        holds.put(delivery, new Hold(delivery.heldUntilNanos(), limitNanos, scrapedAfter));
-        delivery.holdUntil(
+        holds.put(delivery, new Hold(delivery.holds.reevaluation.untilNanos(), limitNanos, scrapedAfter));
+        delivery.holds.reevaluation.holdUntil(
                 Math.min(limitNanos, shared.nanos() + longestHold(expiry).toNanos()));
     }
 
@@ -101,18 +102,19 @@ final class RestoredAlerts {
             Delivery delivery = each.getKey();
             Hold hold = each.getValue();
             if (delivery.expiresAt() == null) {
-                delivery.holdUntil(Math.min(delivery.heldUntilNanos(), hold.otherNanos()));
+                delivery.holds.reevaluation.holdUntil(
+                        Math.min(delivery.holds.reevaluation.untilNanos(), hold.otherNanos()));
                 return true;
             }
             if (isConfirmed(delivery.alert(), hold.scrapedAfter())) {
-                delivery.holdUntil(0);
+                delivery.holds.reevaluation.end();
                 return true;
             }
             return !table.contains(delivery);
         });
         Map.copyOf(holds).forEach((delivery, hold) -> {
             if (shared.nanos() >= hold.limitNanos() && onlyAwaitsItsEnd(delivery.alert())) {
-                hold(delivery, shared.nanos() + Delivery.REEVALUATION.toNanos(), hold.scrapedAfter());
+                hold(delivery, shared.nanos() + DeliveryHolds.Reevaluation.LIMIT.toNanos(), hold.scrapedAfter());
             }
         });
     }
@@ -149,7 +151,7 @@ final class RestoredAlerts {
         release();
         holds.forEach((delivery, hold) -> {
             if (active.expiryOf(delivery.alert()) == null) {
-                delivery.holdUntil(hold.limitNanos());
+                delivery.holds.reevaluation.holdUntil(hold.limitNanos());
             }
         });
     }

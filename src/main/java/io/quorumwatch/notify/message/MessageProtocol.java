@@ -63,7 +63,7 @@ final class MessageProtocol extends SequentialProtocol {
         }
         if (next.resolved()
                 && (delivery.isUnannounced() || (delivery.reportsEnd() && forPeople))
-                && !delivery.awaitsReevaluation(shared.nanos())) {
+                && !delivery.holds.reevaluation.isActive(shared.nanos())) {
             if (forPeople && !delivery.reportsEnd() && !receipts.announced(next)) {
                 table.remove(delivery);
                 return;
@@ -99,7 +99,7 @@ final class MessageProtocol extends SequentialProtocol {
                 hold = DeliveryReason.OTHER_AUDIENCE;
             }
         }
-        delivery.holdNews(hold);
+        delivery.holds.news.set(hold);
         return hold != null;
     }
 

@@ -126,7 +126,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
     @Override
     protected void reviseAlerts() {
         for (Delivery each : crossed.take(table.all(), shared.nanos())) {
-            each.sendHere();
+            each.holds.standby.waive();
             if (!each.isPending()) {
                 table.replace(each, each.alert().revised(each.alert().firedAt()));
                 each.sendFor(DeliveryReason.REPEAT);

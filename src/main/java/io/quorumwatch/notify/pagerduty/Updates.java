@@ -40,11 +40,11 @@ final class Updates {
             List<String> due = table.dueNews(delivery);
             if (!due.isEmpty() && due.stream().noneMatch(key -> needsAction(key, alert))) {
                 withheld.add(delivery);
-                delivery.holdNews(DeliveryReason.RECOVERING);
+                delivery.holds.news.set(DeliveryReason.RECOVERING);
                 return;
             }
         }
-        delivery.holdNews(null);
+        delivery.holds.news.set(null);
         table.reviseIfDue(delivery);
         if (!isRecoveringPage(alert) && withheld.remove(delivery) && !delivery.isPending() && !alert.resolved()) {
             table.replace(delivery, alert.revised(alert.content().at()));
