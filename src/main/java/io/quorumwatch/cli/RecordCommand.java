@@ -110,7 +110,7 @@ final class RecordCommand implements Callable<Integer> {
     }
 
     private static Duration time(String text) {
-        Duration time = DurationText.parse(text);
+        Duration time = DurationText.parseTyped(text);
         if (time == null || time.isZero()) {
             throw CommandFailure.usage("--for: found '" + text + "', expected " + DurationText.ALLOWED);
         }

@@ -110,7 +110,7 @@ final class SafeToRestartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Duration limit = DurationText.parse(wait);
+        Duration limit = DurationText.parseTyped(wait);
         if (limit == null) {
             throw CommandFailure.usage("--wait: found '" + wait + "', expected a duration such as 30s or 5m");
         }

@@ -28,6 +28,13 @@ public final class DurationText {
             .map(unit -> "(?:(\\d{1,9}(?:\\.\\d{1,9})?)" + unit + ")?")
             .collect(Collectors.joining()));
 
+    /** One number with its unit, as people write it. The group of each unit follows that of the number, in the order of {@link #UNITS}. */
+    private static final Pattern TYPED_PART = Pattern.compile(
+            "\\G(?:^\\h*|(?!^),?\\h*(?:and\\h+)?)([\\d.]+)\\h*"
+                    + "(?:(y|years?)|(w|weeks?)|(d|days?)|(h|hrs?|hours?)|(m|mins?|minutes?)|(s|secs?|seconds?)|(ms))"
+                    + "(?![a-z])(?:\\h+$)?",
+            Pattern.CASE_INSENSITIVE);
+
     private DurationText() {}
 
     /** The duration, or null when the text is none, is longer than ten years or has a fraction of a millisecond. */
@@ -48,11 +55,29 @@ public final class DurationText {
         return valid ? Duration.ofMillis(millis.longValueExact()) : null;
     }
 
+    /** Like {@link #parse}, for requests and commands, which may also have spaces and spelled-out units, as in {@code 1 hour 30 mins}. */
+    public static @Nullable Duration parseTyped(String text) {
+        return parse(compact(text));
+    }
+
+    /** The text in the notation of {@link #parse}; empty unless it consists of numbers that each have a unit. */
+    private static String compact(String text) {
+        StringBuilder compact = new StringBuilder();
+        Matcher part = TYPED_PART.matcher(text);
+        int end = 0;
+        while (part.find()) {
+            compact.append(part.group(1));
+            for (int unit = 0; unit < UNITS.size(); unit++) {
+                compact.append(part.group(unit + 2) == null ? "" : UNITS.get(unit));
+            }
+            end = part.end();
+        }
+        return end == text.length() ? compact.toString() : "";
+    }
+
     /** The likely meaning of a bare number or of spelled-out units; null if there is none. */
     static @Nullable String suggest(String text) {
-        String compact = text.matches("\\d{1,6}(\\.\\d+)?")
-                ? text + "s"
-                : text.replace(" ", "").replaceAll("(?=([smhdw]))(?:second|sec|minute|min|hour|hr|day|week)s?", "$1");
+        String compact = text.matches("\\d{1,6}(\\.\\d+)?") ? text + "s" : compact(text);
         return parse(compact) == null ? null : compact;
     }
 

@@ -16,7 +16,7 @@ public final class MaintenanceException extends RuntimeException {
     private final Kind kind;
     private final String remedy;
 
-    MaintenanceException(Kind kind, String message, String remedy) {
+    public MaintenanceException(Kind kind, String message, String remedy) {
         super(message);
         this.kind = kind;
         this.remedy = remedy;

@@ -18,9 +18,11 @@ public record ReservationRequest(Duration length, String holder, boolean silence
      */
     public static ReservationRequest parse(JsonObject json) {
         WindowRequest.requireKnown("field", json.fieldNames(), List.of("for", "holder", "silence"));
-        Duration length = DurationText.parse(String.valueOf(json.getValue("for")));
+        String text = String.valueOf(json.getValue("for"));
+        Duration length = DurationText.parseTyped(text);
         if (length == null || length.compareTo(MIN_LENGTH) < 0 || length.compareTo(MAX_LENGTH) > 0) {
-            throw WindowRequest.invalidField("for", "a duration from 10s to 24h, such as 5m");
+            throw WindowRequest.invalidField(
+                    "for", "a duration from 10s to 24h, such as 5m, but found \"" + text + "\"");
         }
         String holder = new WindowRequest(json).text("holder");
         if (holder == null) {

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Validates a request to add a window. It is strict, because an ignored typo would silence too much or nothing at all. */
 final class WindowRequest {
 
+    private static final Duration MIN_LENGTH = Duration.ofSeconds(1);
     private static final Duration MAX_LENGTH = Duration.ofDays(30);
     private static final Duration MAX_LEAD_TIME = Duration.ofDays(90);
     private static final int MAX_TEXT_LENGTH = 200;
@@ -62,7 +63,7 @@ final class WindowRequest {
                     "member", members, candidates.stream().flatMap(Set::stream).collect(Collectors.toSet()));
         }
         Instant from = Objects.requireNonNullElse(time("from"), now.truncatedTo(ChronoUnit.SECONDS));
-        Instant until = end(from);
+        Instant until = end(from, now);
         if (!until.isAfter(from) || !until.isAfter(now)) {
             throw invalid("the window would end at " + until, "choose an end in the future and after the start");
         }
@@ -76,7 +77,7 @@ final class WindowRequest {
                 new Maintenance(clusters, members, from, until, flag("outage"), text("reason")), text("author"));
     }
 
-    private Instant end(Instant from) {
+    private Instant end(Instant from, Instant now) {
         Instant until = time("until");
         Object length = json.getValue("for");
         if ((until == null) == (length == null)) {
@@ -85,11 +86,8 @@ final class WindowRequest {
         if (until != null) {
             return until;
         }
-        Duration duration = DurationText.parse(String.valueOf(length));
-        if (duration == null) {
-            throw invalidField("for", "a duration with a unit, such as 30m or 2h");
-        }
-        return from.plus(duration);
+        // A window that starts now and is shorter than a second would be over before the response arrives.
+        return from.plus(RequestedDuration.parse(length, from.isAfter(now) ? Duration.ZERO : MIN_LENGTH));
     }
 
     private @Nullable Instant time(String field) {

@@ -26,6 +26,48 @@ class DurationTextTest {
     })
     void readsNumbersWithUnits(String text, Duration duration) {
         assertThat(DurationText.parse(text)).isEqualTo(duration);
+        assertThat(DurationText.parseTyped(text)).isEqualTo(duration);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            90 mins               | PT90M
+            2 hours               | PT2H
+            1 h 30 min            | PT90M
+            1 h 30 mins           | PT90M
+            1h30min               | PT90M
+            1 hour and 30 minutes | PT90M
+            1 Day, 2 hrs          | PT26H
+            ' 1.5 H '             | PT90M
+            4\u00a0min 10\u00a0s  | PT250S
+            1 s 30 ms             | PT1.03S
+            """)
+    void readsWhatPeopleType(String text, Duration duration) {
+        assertThat(DurationText.parseTyped(text)).isEqualTo(duration);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                " ",
+                "2",
+                "1 30 min",
+                "1 h 30",
+                "1,5 h",
+                ",5 h",
+                "1.2.3 h",
+                "1 month",
+                "30 min 1 h",
+                "1 h 1 h",
+                "-1 h",
+                "1-2 h",
+                "1 h and",
+                "1 m s",
+                "an hour"
+            })
+    void refusesWhatIsAmbiguousWhenTyped(String text) {
+        assertThat(DurationText.parseTyped(text)).isNull();
     }
 
     @ParameterizedTest

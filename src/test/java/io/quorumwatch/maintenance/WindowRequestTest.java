@@ -34,7 +34,9 @@ class WindowRequestTest {
             'clusters':'kv','members':['n1'],'for':'1h'           | unknown member
             'clusters':'kv','members':[null],'for':'1h'           | "members"
             'clusters':'kv'                                       | "until" is required
-            'clusters':'kv','for':2                               | invalid value of "for"
+            'clusters':'kv','for':2                               | invalid duration "2"
+            'clusters':'kv','for':'1 30 min'                      | invalid duration "1 30 min"
+            'clusters':'kv','for':'90ms'                          | invalid duration "90ms"
             'clusters':'kv','for':'31d'                           | too long
             'clusters':'kv','until':'2027-01-15T11:00Z'           | would end at
             'clusters':'kv','until':'2027-01-15 23:00'            | invalid value of "until"
