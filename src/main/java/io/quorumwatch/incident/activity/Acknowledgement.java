@@ -3,21 +3,12 @@ package io.quorumwatch.incident.activity;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.quorumwatch.bus.Durations;
-import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.catalogue.Condition;
 import java.time.Instant;
 import java.util.Comparator;
-import java.util.EnumSet;
-import java.util.HashSet;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,18 +35,6 @@ public record Acknowledgement(
         @JsonSetter(nulls = Nulls.SET) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
         Instant until) {
 
-    /** These begin to page one after another in the same outage. */
-    private static final Set<String> OF_ANY_OUTAGE = Stream.of(
-                    Condition.LEADER_ABSENT,
-                    Condition.QUORUM_LOST,
-                    Condition.NO_SERVING_MEMBER,
-                    Condition.MEMBER_NOT_SERVING,
-                    Condition.CLUSTER_NOT_READY)
-            .map(Condition::key)
-            .collect(Collectors.toUnmodifiableSet());
-
-    private static final String DOWN = Impact.Service.NOT_SERVING.word();
-
     public Acknowledgement {
         extent = Set.copyOf(extent);
     }
@@ -67,20 +46,29 @@ public record Acknowledgement(
                 author,
                 note,
                 incident.at(),
-                extentOf(incident, Set.of()),
-                outagesOf(incident),
+                Extent.of(incident),
+                Extent.outagesOf(incident),
                 false,
                 until);
     }
 
-    /** Whether the incident is no worse than it was. A page that has ended is not covered, so that the next one is reminded of again. */
+    /** Whether the incident is no worse than it was. */
     public boolean covers(Incident current) {
         return !lapsed
                 && current.id().equals(incident)
                 && !current.resolved()
-                && current.severity().pages() == extent.contains(Severity.PAGE.word())
-                && outagesOf(current) <= outages
-                && extent.containsAll(extentOf(current, extent.contains(DOWN) ? OF_ANY_OUTAGE : Set.of()));
+                && reasonToLapse(current).isEmpty();
+    }
+
+    /** Why it does not cover this state of its open incident. A page that has ended is not covered, so that the next one is reminded of again. */
+    Optional<String> reasonToLapse(Incident current) {
+        if (extent.contains(Severity.PAGE.word()) && !current.severity().pages()) {
+            return Optional.of("The page ended.");
+        }
+        return Extent.growth(extent::contains, current)
+                .or(() -> Extent.outagesOf(current) > outages
+                        ? Optional.of("The cluster went down again.")
+                        : Optional.empty());
     }
 
     /** Returns it as of this state. In a fleet, an acknowledgement can arrive before the state that it is about. */
@@ -103,32 +91,5 @@ public record Acknowledgement(
                         >= 0
                 ? this
                 : other;
-    }
-
-    private static int outagesOf(Incident incident) {
-        return Objects.requireNonNullElse(incident.durations(), Durations.ZERO).outages();
-    }
-
-    /** An unknown impact is left out, because every restart of the agent has one. If it lasts, it becomes an outage. */
-    private static Set<String> extentOf(Incident incident, Set<String> ignoredConditions) {
-        Set<String> extent = new HashSet<>();
-        EnumSet.range(Severity.INFO, incident.severity()).forEach(severity -> extent.add(severity.word()));
-        Impact impact = incident.impact();
-        if (impact != null
-                && (impact.service() == Impact.Service.NOT_SERVING
-                        || impact.service() == Impact.Service.DATA_AT_RISK)) {
-            extent.add(impact.service().word());
-        }
-        Outage outage = Outage.of(incident);
-        if (outage != null && outage.open()) {
-            extent.add("outage " + outage.alertStart());
-        }
-        for (IncidentCondition each : incident.conditions()) {
-            boolean serious = each.severity().pages() || each.condition().equals(Condition.MEMBER_DOWN.key());
-            if (each.firing() && serious && !ignoredConditions.contains(each.condition())) {
-                extent.add(each.condition() + " on " + Objects.requireNonNullElse(each.subject(), "the cluster"));
-            }
-        }
-        return extent;
     }
 }

@@ -67,8 +67,18 @@ public final class IncidentActivity {
                             other.id().equals(incident.id()) && !other.watched().equals(incident.watched()));
         }
         Acknowledgement known = acknowledgements.get(incident.id());
-        if (known != null) {
-            keep(known.after(incident));
+        if (known != null && !known.lapsed() && known.after(incident).lapsed()) {
+            lapse(known, incident);
+        }
+    }
+
+    private void lapse(Acknowledgement known, Incident incident) {
+        keep(known.lapse());
+        if (!incident.resolved()) {
+            Instant at = afterLastAcknowledgement(incident, incident.at());
+            known.reasonToLapse(incident)
+                    .ifPresent(reason -> add(new IncidentEvent(
+                            incident.id(), at, IncidentEvent.ACKNOWLEDGEMENT_LAPSED, known.author(), reason)));
         }
     }
 
@@ -77,13 +87,21 @@ public final class IncidentActivity {
         acknowledge(incident, author, note, now, null);
     }
 
-    /** Acknowledges the incident in this state. It replaces an earlier acknowledgement, even one from an agent whose clock is ahead. */
+    /**
+     * Acknowledges the incident in this state. It replaces an earlier acknowledgement, even one from an agent whose clock is ahead. A repeat
+     * with the same author and note renews the expiry, and adds no event.
+     */
     public synchronized void acknowledge(
             Incident incident, String author, String note, Instant now, @Nullable Duration duration) {
-        Instant at = afterLastAcknowledgement(incident, now);
+        Acknowledgement known = covering(incident);
+        boolean repeat =
+                known != null && known.author().equals(author) && known.note().equals(note);
+        Instant at = afterLastAcknowledgement(incident, known != null && repeat ? known.at() : now);
         Instant until = duration == null ? null : now.plus(duration).truncatedTo(ChronoUnit.MILLIS);
         keep(Acknowledgement.of(incident, author, note, at, until));
-        add(new IncidentEvent(incident.id(), at, IncidentEvent.ACKNOWLEDGED, author, note));
+        if (!repeat) {
+            add(new IncidentEvent(incident.id(), at, IncidentEvent.ACKNOWLEDGED, author, note));
+        }
     }
 
     /** Withdraws the acknowledgement that covers the incident, and returns whether there was one. */
@@ -129,10 +147,24 @@ public final class IncidentActivity {
 
     /** The events of the incident with this id, oldest first. */
     public synchronized List<IncidentEvent> eventsOf(String incident) {
-        return Stream.of(others, held, failed)
-                .flatMap(store -> store.of(incident))
+        return Stream.of(withoutRepeatedLapses(others.of(incident).toList()), held.of(incident), failed.of(incident))
+                .flatMap(events -> events)
                 .sorted(IncidentEvent.OLDEST_FIRST)
                 .toList();
+    }
+
+    /** Each agent of a fleet records a lapse at the first worse state that it gets, which need not be the same one. */
+    private static Stream<IncidentEvent> withoutRepeatedLapses(List<IncidentEvent> events) {
+        Stream.Builder<IncidentEvent> kept = Stream.builder();
+        boolean lapsed = false;
+        for (IncidentEvent event : events) {
+            boolean isLapse = event.kind().equals(IncidentEvent.ACKNOWLEDGEMENT_LAPSED);
+            if (!(isLapse && lapsed)) {
+                kept.add(event);
+            }
+            lapsed = isLapse || (lapsed && !event.kind().equals(IncidentEvent.ACKNOWLEDGED));
+        }
+        return kept.build();
     }
 
     public synchronized void add(IncidentEvent event) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param incident the incident's id
  * @param kind one of the constants. It is text, because a later release may add kinds
  * @param subject the condition, the receiver or the author
- * @param detail the condition's member, the message's status or the note; may be empty. For a held or failed message it is never a bare
+ * @param detail the condition's member, the message's status, the note or why an acknowledgement lapsed; may be empty. For a held or failed message it is never a bare
  *     status, which an earlier release would take for the record of a delivery
  * @param reason the key of a message's reason, or null. Earlier releases drop it, so it has no part in {@link #OLDEST_FIRST}
  * @param message null unless the entry is about a message. Where an earlier release has dropped it, it is read from the texts
@@ -40,6 +40,7 @@ public record IncidentEvent(
     public static final String ACKNOWLEDGED = "acknowledged";
     public static final String UNACKNOWLEDGED = "unacknowledged";
     public static final String ACKNOWLEDGEMENT_EXPIRED = "acknowledgement-expired";
+    public static final String ACKNOWLEDGEMENT_LAPSED = "acknowledgement-lapsed";
 
     public static final Set<String> MESSAGE_KINDS = Set.of(NOTIFIED, HELD, FAILED);
 

@@ -90,6 +90,49 @@ class IncidentActivityTest {
     }
 
     @Test
+    void aLapseIsListedOnceWithItsReasonAlthoughTheAgentsSawOtherStates() {
+        IncidentActivity peer = new IncidentActivity();
+        activity.acknowledge(incident(0, "m0"), "ann", "", START);
+        peer.merge(activity.snapshot());
+
+        activity.update(incident(5, "m0", "m1"));
+        peer.update(incident(7, "m0", "m1", "m2"));
+        activity.merge(peer.snapshot());
+        activity.acknowledge(incident(9, "m0", "m1"), "ann", "", START.plusSeconds(9));
+        activity.update(incident(12, "m0", "m1", "m2"));
+
+        assertThat(activity.eventsOf("kv-1"))
+                .map(each -> Duration.between(START, each.at()).toSeconds() + " " + each.kind() + " " + each.detail())
+                .containsExactly(
+                        "0 acknowledged ",
+                        "5 acknowledgement-lapsed There is a new fault: member-down on m1.",
+                        "9 acknowledged ",
+                        "12 acknowledgement-lapsed There is a new fault: member-down on m2.");
+    }
+
+    @Test
+    void aRepeatRenewsTheExpiryAndNeitherItNorTheResolutionAddsAnEvent() {
+        Incident incident = incident(0, "m0");
+        activity.acknowledge(incident, "ann", "disk", START, Duration.ofHours(2));
+        ActivitySnapshot older = activity.snapshot();
+        activity.acknowledge(incident, "ann", "disk", START.plusSeconds(5), Duration.ofSeconds(60));
+        activity.merge(older);
+
+        assertThat(activity.covering(incident).until()).isEqualTo(START.plusSeconds(65));
+        activity.update(incident.closed(START.plusSeconds(9)));
+        assertThat(activity.eventsOf("kv-1")).extracting(IncidentEvent::kind).containsExactly("acknowledged");
+    }
+
+    @Test
+    void aFingerprintAllowsAnImprovementButNoFurtherFault() {
+        String seen = Extent.fingerprint(incident(0, "m0", "m1"));
+
+        assertThat(Extent.hasGrown(seen, incident(5, "m0"))).isFalse();
+        assertThat(Extent.hasGrown(seen, incident(5, "m0", "m2"))).isTrue();
+        assertThat(Extent.hasGrown("", incident(5, "m0"))).isTrue();
+    }
+
+    @Test
     void expiresOnceOnEveryAgentAndStaysExpiredAfterAClockStep() throws IOException {
         IncidentActivity peer = new IncidentActivity();
         List<IncidentActivity> both = List.of(activity, peer);
