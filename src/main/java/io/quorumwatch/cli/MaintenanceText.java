@@ -25,6 +25,7 @@ final class MaintenanceText {
                 + (window.path("outage").asBoolean() ? "; outage" : "") + ")  "
                 + (active ? "active" : "scheduled from " + window.path("from").asText()) + " until "
                 + window.path("until").asText()
+                + (window.has("suspended_in") ? ", suspended by the outage of " + names(window, "suspended_in") : "")
                 + (window.hasNonNull("author") ? "  by " + window.path("author").asText() : "")
                 + (window.hasNonNull("reason") ? "  \"" + window.path("reason").asText() + "\"" : "");
     }

@@ -293,11 +293,7 @@ public final class IncidentLifecycle {
                         firing.stream(),
                         Stream.ofNullable(outage.verdict(file.plan(), now)).filter(Verdict::firing))
                 .toList();
-        // An outage that nobody planned means that the work has gone wrong, so no window may hide its symptoms or pass
-        // for its cause.
-        boolean unplanned =
-                notReady != null && notReady.unplanned() && notReady.severity().pages() && !notReady.recovering();
-        file.declare(unplanned ? List.of() : windows);
+        file.declare(notReady != null && PlannedWork.isSuspendedBy(notReady) ? List.of() : windows);
         conditions.update(firing, notReady, readiness.ready(), now);
         Incident before = open;
         Action action = chores.update(

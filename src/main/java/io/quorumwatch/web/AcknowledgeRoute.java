@@ -1,19 +1,21 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.config.DurationText;
 import io.quorumwatch.incident.IncidentBoard;
+import io.quorumwatch.incident.activity.Extent;
 import io.quorumwatch.internal.Unicode;
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.maintenance.MaintenanceException;
+import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.maintenance.RequestedDuration;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
-import java.util.Map;
+import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -24,8 +26,8 @@ public final class AcknowledgeRoute implements RouteSet {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final Duration SHORTEST = Duration.ofSeconds(1);
-    private static final Set<String> ACKNOWLEDGE_FIELDS = Set.of("author", "note", "for");
-    private static final Set<String> UNACKNOWLEDGE_FIELDS = Set.of("author", "note");
+    private static final List<String> ACKNOWLEDGE_FIELDS = List.of("author", "note", "for");
+    private static final List<String> TEXT_FIELDS = List.of("author", "note");
     private static final Pattern TEXT = Pattern.compile("[^\\p{Cc}\\p{Cs}\\p{Zl}\\p{Zp}" + Unicode.HIDDEN + "]{0,200}");
 
     private final WriteRequests writes;
@@ -59,23 +61,21 @@ public final class AcknowledgeRoute implements RouteSet {
     }
 
     private Future<Answer> acknowledge(RoutingContext request, JsonObject body) {
-        if (!isValid(body, ACKNOWLEDGE_FIELDS)) {
-            return invalidField("\"author\", \"note\" and \"for\"");
-        }
-        Duration duration = DurationText.parse(text(body, "for"));
-        if (body.getValue("for") != null && (duration == null || duration.compareTo(SHORTEST) < 0)) {
-            return refusal(400, "invalid duration in \"for\"", "use at least 1s, with a unit, such as 30m or 2h");
-        }
+        validate(body, ACKNOWLEDGE_FIELDS);
+        Object length = body.getValue("for");
+        Duration duration = length == null ? null : RequestedDuration.parse(length, SHORTEST);
+        String seen = request.queryParams().get("extent");
         return withOpenIncident(request, incident -> {
+            if (seen != null && Extent.hasGrown(seen, incident)) {
+                return refusal(409, "the incident has become worse", "read it again before you acknowledge it");
+            }
             board.activity().acknowledge(incident, author(request, body), text(body, "note"), clock.wall(), duration);
             return persist(request, incident, true);
         });
     }
 
     private Future<Answer> unacknowledge(RoutingContext request, JsonObject body) {
-        if (!isValid(body, UNACKNOWLEDGE_FIELDS)) {
-            return invalidField("\"author\" and \"note\"");
-        }
+        validate(body, TEXT_FIELDS);
         return withOpenIncident(
                 request,
                 incident -> board.activity()
@@ -119,18 +119,19 @@ public final class AcknowledgeRoute implements RouteSet {
         return incident != null ? incident : board.open(idOrCluster);
     }
 
-    private static boolean isValid(JsonObject body, Set<String> fields) {
-        return fields.containsAll(body.fieldNames())
-                && body.stream()
-                        .map(Map.Entry::getValue)
-                        .allMatch(value -> value == null
-                                || (value instanceof String text
-                                        && TEXT.matcher(text).matches()));
-    }
-
-    private static Future<Answer> invalidField(String fields) {
-        return refusal(
-                400, "invalid field", "send only " + fields + ", each one line of at most 200 printable characters");
+    private static void validate(JsonObject body, List<String> fields) {
+        if (!fields.containsAll(body.fieldNames())) {
+            throw new MaintenanceException(Kind.INVALID, "invalid field", "send only " + String.join(", ", fields));
+        }
+        for (String field : TEXT_FIELDS) {
+            Object value = Objects.requireNonNullElse(body.getValue(field), "");
+            if (!(value instanceof String text && TEXT.matcher(text).matches())) {
+                throw new MaintenanceException(
+                        Kind.INVALID,
+                        "invalid value of \"" + field + "\"",
+                        "expected one line of at most 200 printable characters");
+            }
+        }
     }
 
     private static String text(JsonObject body, String field) {

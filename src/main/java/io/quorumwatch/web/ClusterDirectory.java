@@ -1,8 +1,10 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.blindspot.BlindSpot;
+import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.UnknownReason;
@@ -10,6 +12,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.state.Service;
 import io.quorumwatch.state.member.MemberReadiness;
 import io.quorumwatch.state.member.Serving;
 import io.vertx.core.json.JsonArray;
@@ -39,6 +42,20 @@ final class ClusterDirectory {
     boolean contains(String name) {
         return plan(name) != null
                 || (fleet != null && fleet.view().get().clusters().containsKey(name));
+    }
+
+    /** Whether the agent does not know its clusters yet. */
+    private boolean isStarting() {
+        return (!sources.clusters().declared()
+                        || (fleet != null && fleet.view().get().joining()))
+                && names().isEmpty();
+    }
+
+    /** The response for a cluster that is not {@linkplain #contains listed}. */
+    Answer missing() {
+        return isStarting()
+                ? Answer.refusal(503, "the agent is starting", "try again in a few seconds")
+                : ClusterRoutes.unknownCluster();
     }
 
     @Nullable
@@ -115,14 +132,19 @@ final class ClusterDirectory {
     JsonObject overview(Instant now) {
         HealthReport health = sources.health().report();
         Map<String, Incident> incidents = openIncidents();
+        WindowJson windows = windows(now);
+        boolean starting = isStarting();
         List<Map<String, Object>> clusters = names().stream()
-                .map(name -> entry(name, summary(name, ClusterSummary::counts), health, incidents.get(name), now))
+                .map(name ->
+                        entry(name, summary(name, ClusterSummary::counts), health, incidents.get(name), windows, now))
                 .toList();
         return JsonObject.of(
                 "clusters",
                 clusters,
                 "generated_at",
                 JsonForm.time(now),
+                "starting",
+                starting,
                 "status",
                 health.status().word());
     }
@@ -134,7 +156,28 @@ final class ClusterDirectory {
                 ClusterSummary.counts(cluster),
                 sources.health().report(),
                 openIncidents().get(cluster.name()),
+                windows(now),
                 now);
+    }
+
+    private WindowJson windows(Instant now) {
+        return new WindowJson(sources.maintenance().schedule(), sources.incidents(), now);
+    }
+
+    HealthStatus status(String name, Instant now) {
+        return healthOf(name, sources.health().report(), now).status();
+    }
+
+    private static HealthReport healthOf(String name, HealthReport health, Instant now) {
+        return Aggregate.of(Aggregate.partOf(health, name), now, Map.of());
+    }
+
+    /** Only a proven outage counts. The status cannot tell: it is at most affected for a cluster that is not critical. */
+    private static boolean isDown(String name, HealthReport own, @Nullable Incident incident) {
+        ComponentHealth service = own.components().get(name + "/service");
+        Impact impact = incident == null ? null : incident.impact();
+        return (service != null && Service.isFailure(service.reason()))
+                || (impact != null && impact.service() == Impact.Service.NOT_SERVING);
     }
 
     private static boolean isStarting(HealthReport cluster) {
@@ -145,12 +188,18 @@ final class ClusterDirectory {
     }
 
     private Map<String, Object> entry(
-            String name, @Nullable JsonObject summary, HealthReport health, @Nullable Incident incident, Instant now) {
-        HealthReport own = Aggregate.of(Aggregate.partOf(health, name), now, Map.of());
+            String name,
+            @Nullable JsonObject summary,
+            HealthReport health,
+            @Nullable Incident incident,
+            WindowJson windows,
+            Instant now) {
+        HealthReport own = healthOf(name, health, now);
         HealthStatus status = own.status();
         JsonObject json = new JsonObject(new TreeMap<>())
                 .mergeIn(summary == null ? ClusterSummary.unknown(name, plan(name)) : summary)
                 .put("status", (summary == null ? HealthStatus.NOT_READY : status).word())
+                .put("down", summary != null && isDown(name, own, incident))
                 .put("stale", summary == null)
                 .put("starting", summary != null && isStarting(own))
                 .put(
@@ -167,14 +216,9 @@ final class ClusterDirectory {
                                 : IncidentJson.brief(
                                         incident,
                                         plan(name),
+                                        status,
                                         sources.incidents().activity()))
-                .put(
-                        "maintenance",
-                        sources.maintenance()
-                                .schedule()
-                                .open(name, now)
-                                .map(window -> window.describe(now))
-                                .toList());
+                .put("maintenance", windows.ofCluster(name));
         json.mergeIn(DeliveryJson.waiting(sources, name, now));
         json.remove(ClusterSummary.BLIND_SPOTS);
         json.remove(ClusterSummary.WRONG_DATA);

@@ -52,7 +52,7 @@ final class ClusterRoutes implements RouteSet {
         if (directory.contains(cluster)) {
             Answer.whenThere(details.apply(new ClusterRequest(cluster, part, request.queryParams())), request);
         } else {
-            unknownCluster().to(request.request());
+            directory.missing().to(request.request());
         }
     }
 }

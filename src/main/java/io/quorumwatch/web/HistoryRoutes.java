@@ -68,11 +68,15 @@ final class HistoryRoutes implements RouteSet {
                 .put("ready_seconds", seconds(day.ready()))
                 .put("affected_seconds", seconds(day.affected()))
                 .put("not_ready_seconds", seconds(day.notReady()))
-                .put("availability", JsonObject.of("24h", availability(record, 1), "30d", availability(record, 30)));
+                .put("availability", availability(record));
         record.periods().stream()
                 .findFirst()
                 .ifPresent(first -> json.put("observed_since", JsonForm.time(first.from())));
         return json;
+    }
+
+    private static JsonObject availability(RecordView record) {
+        return JsonObject.of("24h", availability(record, 1), "30d", availability(record, 30));
     }
 
     private static JsonObject availability(RecordView record, int days) {
@@ -92,7 +96,7 @@ final class HistoryRoutes implements RouteSet {
         if (directory.contains(cluster)) {
             Answer.fromWorker(request, () -> outages(cluster));
         } else {
-            ClusterRoutes.unknownCluster().to(request.request());
+            directory.missing().to(request.request());
         }
     }
 
@@ -113,6 +117,7 @@ final class HistoryRoutes implements RouteSet {
                 .put("from", JsonForm.time(record.from()))
                 .put("until", JsonForm.time(record.until()))
                 .put("outages", outages)
+                .put("availability", availability(record))
                 .put(
                         "periods",
                         record.periods().stream().map(HistoryRoutes::json).toList());

@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
@@ -10,6 +11,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.activity.Acknowledgement;
+import io.quorumwatch.incident.activity.Extent;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.Message;
@@ -25,15 +27,16 @@ final class IncidentJson {
 
     private IncidentJson() {}
 
-    static JsonObject full(Incident incident, @Nullable WatchPlan plan) {
+    static JsonObject full(Incident incident, @Nullable WatchPlan plan, HealthStatus health) {
         JsonObject json = new JsonObject(JsonForm.of(incident)).copy();
         IncidentSummary summary = new IncidentSummary(incident, plan);
         json.put("summary", summary.text());
         Message message = message(incident, plan);
         json.put("message", JsonObject.of("title", message.title(), "facts", message.facts(), "step", message.step()));
-        json.mergeIn(recovery(incident, plan));
+        json.mergeIn(urgency(incident, plan, health));
         if (!incident.resolved()) {
             putLeading(json, incident, summary.leading());
+            json.put("extent", Extent.fingerprint(incident));
         }
         Impact impact = incident.impact();
         if (impact != null) {
@@ -100,7 +103,8 @@ final class IncidentJson {
     }
 
     /** The incident and its first cause, for the overview. */
-    static JsonObject brief(Incident incident, @Nullable WatchPlan plan, IncidentActivity activity) {
+    static JsonObject brief(
+            Incident incident, @Nullable WatchPlan plan, HealthStatus health, IncidentActivity activity) {
         RankedCause cause = incident.firstCause();
         JsonObject json = new JsonObject()
                 .put("id", incident.id())
@@ -111,7 +115,7 @@ final class IncidentJson {
                 .put("subjects", cause.subjects())
                 .put("proven", cause.proven())
                 .put("next", cause.next())
-                .mergeIn(recovery(incident, plan))
+                .mergeIn(urgency(incident, plan, health))
                 .mergeIn(acknowledgement(incident, activity));
         new IncidentSummary(incident, plan)
                 .downSince()
@@ -119,11 +123,20 @@ final class IncidentJson {
         return plan == null ? json : json.put("summary", summary(cause, plan));
     }
 
-    /** The field {@code recovering}, while that is true. */
-    private static JsonObject recovery(Incident incident, @Nullable WatchPlan plan) {
-        return new MessageComposer(new IncidentSummary(incident, plan)).awaitsRecovery()
-                ? JsonObject.of("recovering", true)
-                : new JsonObject();
+    /** The field {@code pages}, and {@code recovering} while that is true. A recovery counts only once the cluster's health agrees. */
+    private static JsonObject urgency(Incident incident, @Nullable WatchPlan plan, HealthStatus health) {
+        boolean recovering = new MessageComposer(new IncidentSummary(incident, plan)).awaitsRecovery();
+        boolean over = incident.resolved() || (recovering && health != HealthStatus.NOT_READY);
+        JsonObject json = JsonObject.of("pages", incident.severity().pages() && !over && !isInhibited(incident));
+        return recovering ? json.put("recovering", true) : json;
+    }
+
+    /** Whether a maintenance window, or another page that stands for this one, covers every condition that would page. */
+    private static boolean isInhibited(Incident incident) {
+        List<IncidentCondition> paging = incident.conditions().stream()
+                .filter(each -> each.firing() && each.severity().pages())
+                .toList();
+        return !paging.isEmpty() && paging.stream().allMatch(each -> each.heldBackBy() != null);
     }
 
     private static Message message(Incident incident, @Nullable WatchPlan plan) {

@@ -68,7 +68,10 @@ final class IncidentRoutes implements RouteSet {
     }
 
     private JsonObject json(Incident incident) {
-        JsonObject json = IncidentJson.full(incident, directory.plan(incident.watched()))
+        JsonObject json = IncidentJson.full(
+                        incident,
+                        directory.plan(incident.watched()),
+                        directory.status(incident.watched(), clock.wall()))
                 .mergeIn(IncidentJson.activity(incident, sources.incidents().activity()));
         return incident.resolved()
                 ? json

@@ -97,8 +97,13 @@ final class IncidentTimeline {
     }
 
     private void add(Outage outage) {
-        add(outage.from(), "down", HistoryRoutes.json(outage));
         Instant servingAt = outage.servingAt();
+        JsonObject fields = HistoryRoutes.json(outage);
+        if (servingAt == null && incident.resolved()) {
+            // The cluster was removed, so nobody saw the end.
+            fields.put("ongoing", false).put("lower_bound", true);
+        }
+        add(outage.from(), "down", fields);
         if (servingAt != null) {
             add(
                     servingAt,

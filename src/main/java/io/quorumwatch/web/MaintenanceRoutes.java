@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.maintenance.MaintenanceManager;
 import io.quorumwatch.maintenance.MaintenanceSchedule;
@@ -18,10 +19,12 @@ final class MaintenanceRoutes implements RouteSet {
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(4);
 
     private final MaintenanceManager manager;
+    private final IncidentBoard incidents;
     private final AgentClock clock;
     private final WriteRequests writes;
 
-    MaintenanceRoutes(MaintenanceManager manager, AgentClock clock) {
+    MaintenanceRoutes(MaintenanceManager manager, IncidentBoard incidents, AgentClock clock) {
+        this.incidents = incidents;
         this.manager = manager;
         this.clock = clock;
         writes = new WriteRequests(
@@ -46,11 +49,7 @@ final class MaintenanceRoutes implements RouteSet {
                         request,
                         200,
                         new JsonObject()
-                                .put(
-                                        "windows",
-                                        schedule.open(now)
-                                                .map(window -> window.describe(now))
-                                                .toList())
+                                .put("windows", new WindowJson(schedule, incidents, now).all())
                                 .put("writable", manager.tokenFile() != null)
                                 .put("problems", schedule.problems()))
                 .to(request.request());
@@ -61,7 +60,9 @@ final class MaintenanceRoutes implements RouteSet {
                 .map(added -> response(
                         request,
                         201,
-                        added.window().describe(clock.wall()).put("unconfirmed_agents", added.unconfirmedAgents())));
+                        new WindowJson(manager.schedule(), incidents, clock.wall())
+                                .of(added.window())
+                                .put("unconfirmed_agents", added.unconfirmedAgents())));
     }
 
     private Future<Answer> end(RoutingContext request) {

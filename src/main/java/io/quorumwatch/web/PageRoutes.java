@@ -26,6 +26,7 @@ final class PageRoutes implements RouteSet {
             "conditions.js",
             "demo.js",
             "fleet.js",
+            "focus.js",
             "format.js",
             "graphics.css",
             "headline.js",

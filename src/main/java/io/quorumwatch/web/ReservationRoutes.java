@@ -47,7 +47,7 @@ final class ReservationRoutes implements RouteSet {
         ReservationRequest unused = ReservationRequest.parse(body);
         String cluster = request.pathParam("cluster");
         if (!directory.contains(cluster)) {
-            return Future.succeededFuture(ClusterRoutes.unknownCluster());
+            return Future.succeededFuture(directory.missing());
         }
         MultiMap query = MultiMap.caseInsensitiveMultiMap()
                 .add("member", request.pathParam("member"))
@@ -59,7 +59,7 @@ final class ReservationRoutes implements RouteSet {
         String cluster = request.pathParam("cluster");
         String member = request.pathParam("member");
         if (!directory.contains(cluster)) {
-            return Future.succeededFuture(ClusterRoutes.unknownCluster());
+            return Future.succeededFuture(directory.missing());
         }
         return reservations
                 .release(cluster, member, request.queryParams().get("holder"))

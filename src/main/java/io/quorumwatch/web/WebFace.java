@@ -202,7 +202,7 @@ public final class WebFace extends VerticleBase {
                 new IncidentRoutes(sources, clock),
                 new HistoryRoutes(sources, clock),
                 new FleetRoute(sources, clock),
-                new MaintenanceRoutes(sources.maintenance(), clock),
+                new MaintenanceRoutes(sources.maintenance(), sources.incidents(), clock),
                 new LogRoutes(vertx, clock, sources.logs()),
                 bridge,
                 new OpenApiRoute(),

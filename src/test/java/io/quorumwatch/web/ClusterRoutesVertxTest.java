@@ -48,6 +48,20 @@ class ClusterRoutesVertxTest {
     }
 
     @Test
+    void anAgentThatIsStartingDeniesNoCluster() throws Exception {
+        try (Site starting = Site.open()) {
+            assertThat(starting.json("/api/v1/clusters").getBoolean("starting")).isTrue();
+            assertThat(starting.get("/api/v1/clusters/kv").statusCode()).isEqualTo(503);
+            assertThat(starting.get("/api/v1/clusters/kv/outages").body()).contains("the agent is starting");
+
+            starting.clusters.watch(List.of(), Site.START);
+
+            assertThat(starting.json("/api/v1/clusters").getBoolean("starting")).isFalse();
+            assertThat(starting.get("/api/v1/clusters/kv").statusCode()).isEqualTo(404);
+        }
+    }
+
+    @Test
     void aMemberIsReadyOnlyWhileItIsKnownToServe() throws Exception {
         String path = "/health/acme/members/server-2";
         assertThat(site.get(path).statusCode()).isEqualTo(200);
@@ -102,7 +116,7 @@ class ClusterRoutesVertxTest {
         cluster.remove("serving");
         assertThat(cluster).isEqualTo(new JsonObject("""
                         {"critical":true,"failure_tolerance":1,"findings":{"firing":0,"pending":0,"unknown":0},
-                         "leaders":["server-1"],"looked":true,"starting":false,
+                         "leaders":["server-1"],"looked":true,"starting":false,"down":false,
                          "members":{"total":4,"up":3},"name":"acme","profile":"zipnet",
                          "service_needs":"majority",
                          "quorum_lost":false,"status":"ready","votes":3, "unwatched_voters": 0, "removed": [], "labels": {},"stale":false,"agents":[],"incident":null,"maintenance":[],

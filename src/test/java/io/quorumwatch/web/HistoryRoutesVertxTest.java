@@ -61,6 +61,23 @@ class HistoryRoutesVertxTest {
     }
 
     @Test
+    void anOutageDoesNotOutlastTheIncidentOfARemovedCluster() throws Exception {
+        Instant later = START.plusSeconds(1000);
+        SampledCluster acme = new SampledCluster(site.history().records(), later);
+        acme.serves(10);
+        acme.fails(20);
+        site.incidents.clearResolved();
+        site.incidents.show(opened(acme.now.minusSeconds(15)).closed(acme.now));
+        site.clock.forward(Duration.between(site.clock.wall(), acme.now));
+
+        JsonArray timeline = site.json("/api/v1/incidents/" + ID).getJsonArray("timeline");
+
+        assertThat(rows(timeline, "at", "kind", "ongoing", "lower_bound"))
+                .contains("1010 down false true")
+                .noneMatch(row -> row.contains("down true"));
+    }
+
+    @Test
     void listsEachOutageWithItsLengthAndIncident() throws Exception {
         JsonObject json = site.json("/api/v1/clusters/acme/outages");
 

@@ -120,6 +120,8 @@ class IncidentRoutesVertxTest {
         assertThat(shown.remove("step")).isNotNull();
         assertThat(((JsonObject) shown.remove("situation")).getString("row")).isEqualTo("condition");
         assertThat(shown.remove("timeline")).isNotNull();
+        assertThat(shown.remove("extent")).isNotNull();
+        assertThat(shown.remove("pages")).isEqualTo(true);
         assertThat(shown.remove("waiting")).isEqualTo(JsonArray.of());
         assertThat(((JsonObject) shown.remove("message")).getString("title")).startsWith("acme may not be serving");
         String summary = "acme may not be serving: round-stall.";
@@ -134,6 +136,7 @@ class IncidentRoutesVertxTest {
                 .asString()
                 .contains("incident-resolved")
                 .doesNotContain("round-stall");
+        assertThat(ended.remove("pages")).isEqualTo(false);
         assertThat(ended.remove("events")).asString().contains("ended", "round-stall");
         assertThat(((JsonObject) ended.remove("message")).getString("title")).isEqualTo("acme has recovered");
         assertThat(ended)

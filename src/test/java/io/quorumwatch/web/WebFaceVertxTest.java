@@ -180,6 +180,8 @@ class WebFaceVertxTest {
                 "/api/v2"
             })
     void says404InTheOneFormOfRefusals(String path) throws Exception {
+        site.clusters.watch(List.of(), Site.START);
+
         refuses(site.get(path), 404);
     }
 

@@ -105,7 +105,7 @@ class WebUiOutagesIT {
             browser.type("#duration", "2");
             browser.expectError("400");
             browser.click("dialog [type=submit]");
-            browser.awaitText("dialog [role=alert]", "The duration needs a unit");
+            browser.awaitText("dialog [role=alert]", "Invalid duration \"2\"", "Give each number its unit");
             browser.type("#duration", " h 30 min");
             browser.loseNextReply();
             browser.click("dialog [type=submit]");

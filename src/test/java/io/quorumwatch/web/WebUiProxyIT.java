@@ -80,11 +80,15 @@ class WebUiProxyIT {
         proxy.edit("/api/v1/clusters", json -> {
             ObjectNode cluster = ((ObjectNode) json.put("status", "not_ready").at("/clusters/0"))
                     .put("quorum_lost", true)
+                    .put("down", true)
                     .put("status", "not_ready")
                     .put("looked", true)
                     .put("starting", false);
             json.withArrayProperty("clusters")
-                    .add(cluster.deepCopy().put("name", "other").putNull("incident"));
+                    .add(cluster.deepCopy()
+                            .put("name", "other")
+                            .put("down", false)
+                            .putNull("incident"));
             if (cluster.get("incident") instanceof ObjectNode incident) {
                 incident.put("opened_at", Instant.now().minusSeconds(9 * 3600).toString())
                         .put("down_since", Instant.now().minusSeconds(9000).toString());
@@ -111,14 +115,16 @@ class WebUiProxyIT {
         proxy.edit("/api/v1/clusters", json -> {
             ObjectNode template = ((ObjectNode) json.at("/clusters/0"))
                     .put("status", "not_ready")
+                    .put("down", false)
                     .put("looked", true)
                     .put("starting", false);
             template.putObject("incident")
                     .put("id", "acme-1")
+                    .put("pages", true)
                     .put("severity", "page")
                     .put("opened_at", Instant.now().toString())
                     .put("title", "acme cannot be seen");
-            ObjectNode down = template.deepCopy().put("name", "zoo");
+            ObjectNode down = template.deepCopy().put("name", "zoo").put("down", true);
             down.withObjectProperty("incident")
                     .put("title", "zoo is down")
                     .put("down_since", Instant.now().toString());
@@ -131,6 +137,63 @@ class WebUiProxyIT {
 
         browser.type("input", "acme");
         browser.awaitText("h1", "acme cannot be seen");
+    }
+
+    @Test
+    void anAgentThatIsStartingOrWasPausedSaysSo() throws IOException {
+        proxy.edit("/api/v1/clusters", json -> json.put("starting", true).putArray("clusters"));
+        for (String page : List.of("#/clusters/acme", "#/", "#/incidents/acme-1")) {
+            browser.leave();
+            browser.open(proxy.page(page));
+            browser.awaitText("h1", "The agent is starting");
+            browser.awaitText(".overall", "Starting");
+        }
+        browser.checkLayout("starting");
+
+        browser.open(proxy.page("#/clusters/acme"));
+        proxy.edit("/api/v1/clusters", json -> {});
+        proxy.edit(
+                "/health/agent",
+                json -> json.putObject("components")
+                        .putObject("agent/self")
+                        .put("status", "affected")
+                        .put("reason", "paused"));
+        browser.awaitText("main", "m1", "It was not running for a while");
+    }
+
+    @Test
+    void theFocusFollowsItsClusterAndBackLeavesAFilter() {
+        listWithAffected("c");
+        browser.open(proxy.page("#/clusters"));
+        browser.awaitText(".clusters li:first-child b", "c");
+        browser.focus(".identity a[href$='/a']");
+
+        listWithAffected("b");
+        browser.awaitText(".clusters li:first-child b", "b");
+        listWithAffected("a");
+        browser.awaitText(".clusters li:first-child b", "a");
+        assertThat(browser.texts(".clusters :focus")).containsExactly("a");
+
+        browser.click(".totals .warning");
+        browser.awaitCount(".clusters li", 1);
+        browser.back();
+        browser.awaitCount(".clusters li", 3);
+    }
+
+    private void listWithAffected(String affected) {
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode template = ((ObjectNode) json.at("/clusters/0"))
+                    .putNull("incident")
+                    .put("down", false)
+                    .put("looked", true)
+                    .put("starting", false);
+            ArrayNode clusters = json.putArray("clusters");
+            for (String name : List.of("a", "b", "c")) {
+                clusters.add(template.deepCopy()
+                        .put("name", name)
+                        .put("status", name.equals(affected) ? "affected" : "ready"));
+            }
+        });
     }
 
     @Test
@@ -154,12 +217,14 @@ class WebUiProxyIT {
                 ObjectNode cluster = template.deepCopy()
                         .put("name", "c" + i)
                         .put("status", status)
+                        .put("down", i == 250)
                         .put("stale", i == 200)
                         .put("starting", false)
                         .set("labels", json.objectNode().put("team", i % 100 == 0 ? MARKUP : "db"));
                 if (i == 250) {
                     ObjectNode incident = cluster.putObject("incident")
                             .put("id", "c250-1")
+                            .put("pages", true)
                             .put("severity", "page")
                             .put("opened_at", Instant.now().toString())
                             .put("title", "c250 is down")
@@ -198,6 +263,7 @@ class WebUiProxyIT {
             ObjectNode template = ((ObjectNode) json.put("status", "affected").at("/clusters/0"))
                     .putNull("incident")
                     .put("status", "affected")
+                    .put("down", false)
                     .put("starting", true);
             json.withArray("/clusters").add(template.deepCopy().put("name", "b"));
         });
@@ -213,10 +279,12 @@ class WebUiProxyIT {
                     .putNull("incident")
                     .put("looked", true)
                     .put("starting", false)
+                    .put("down", false)
                     .put("status", "not_ready");
             ObjectNode paging = notReady.deepCopy().put("name", "b").put("status", "affected");
             paging.putObject("incident")
                     .put("id", "b-1")
+                    .put("pages", true)
                     .put("severity", "page")
                     .put("title", "b is serving, but its backup is overdue")
                     .put("opened_at", Instant.now().toString());

@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Audience;
+import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Availability;
@@ -40,6 +41,14 @@ public record PlannedWork(CaseFile file, List<Maintenance> underWay, Instant now
                         .filter(work -> !hasGoneWrong(file, work, now))
                         .toList(),
                 now);
+    }
+
+    /** An outage that nobody planned means that the work has gone wrong, so no window may hide its symptoms or pass for its cause. */
+    public static boolean isSuspendedBy(IncidentCondition condition) {
+        return condition.condition().equals(Condition.CLUSTER_NOT_READY.key())
+                && condition.unplanned()
+                && condition.severity().pages()
+                && !condition.recovering();
     }
 
     /** Whether the member of a reserved restart keeps crashing, or another voter has since gone down outside any window. */

@@ -4,11 +4,9 @@
 /** @import { Acknowledgement, Incident, Login } from './types.js' */
 /** @import { Write } from './write-dialog.js' */
 import { html, nothing } from './lit-html.js';
-import { fetchIncident, messageOf, request } from './api.js';
+import { ApiError, fetchIncident, messageOf, request } from './api.js';
 import { badge, notice, time } from './widgets.js';
-import { NotSent, field, openDialog } from './write-dialog.js';
-
-const EXPIRIES = [['', 'Never'], ['30m', 'In 30 minutes'], ['1h', 'In 1 hour'], ['4h', 'In 4 hours'], ['12h', 'In 12 hours'], ['24h', 'In 24 hours']];
+import { NotSent, field, oneLine, openDialog } from './write-dialog.js';
 
 /** @param {string} action @param {string} author */
 export const byAuthor = (action, author) => (author ? `${action} by ${author}` : action);
@@ -31,7 +29,8 @@ export function acknowledgedNotice(acknowledgement, now) {
  * One button serves both directions, so that it keeps the focus when the dialog closes. It is absent if this reader cannot use it.
  * @param {Incident} incident @param {boolean} writable @param {Login} login
  */
-export function acknowledgeButton({ id, watched, acknowledgement: given }, writable, login) {
+export function acknowledgeButton(incident, writable, login) {
+  const given = incident.acknowledgement;
   const [action, title] = given ? ['unacknowledge', 'Undo acknowledgement'] : ['acknowledge', 'Acknowledge'];
   const byLogin = login.may_acknowledge;
   if (!writable && !byLogin) {
@@ -43,32 +42,51 @@ export function acknowledgeButton({ id, watched, acknowledgement: given }, writa
       ? html`<p>You are logged in as <b>${login.user}</b>.</p>`
       : html`<label>Your name (optional) <input id="author" maxlength="200" value=${login.user ?? ''}></label>`}
     <label>Note (optional) <input id="note" maxlength="200"></label>
-    ${given ? nothing : html`<label>Expires <select id="expiry">${EXPIRIES.map(([value, text]) => html`<option value=${value}>${text}</option>`)}</select></label>`}`;
-  let confirmed = given?.at;
-  /** @type {Write} */
-  const write = async (form, token, retry) => {
-    const body = {
-      author: byLogin ? undefined : field(form, 'author').value,
-      note: field(form, 'note').value,
-      for: given ? undefined : field(form, 'expiry').value || undefined,
-    };
-    const current = await currentAcknowledgement(id);
-    const own = retry && current?.author === (body.author ?? login.user ?? '').trim();
-    if (current && current.at !== confirmed && !own) {
-      confirmed = current.at;
-      const note = current.note && `: ${current.note}`;
-      throw new NotSent(`${byAuthor('Acknowledged', current.author)} in the meantime${note}. Send again to ${given ? 'undo' : 'replace'} that.`);
-    }
-    return request(`api/v1/incidents/${encodeURIComponent(id)}/${action}`, 'POST', { token, body });
+    ${given ? nothing : html`<label>Expires after, such as 30 min or 2 h (optional) <input id="expiry"></label>`}`;
+  const open = () => {
+    const shown = { ...incident };
+    openDialog({ title, subject: shown.watched, lead: () => shown.message.title, fields, write: writer(shown, action, login), needsToken: !byLogin });
   };
-  const open = () => openDialog({ title, subject: watched, fields, write, needsToken: !byLogin });
   return html`<button class="aside ${given ? '' : 'primary'}" name=${action} @click=${open}>${title}</button>`;
 }
 
-/** @param {string} id */
-async function currentAcknowledgement(id) {
-  const incident = await fetchIncident(id).catch((failure) => {
-    throw new NotSent(`Nothing was sent: ${messageOf(failure)}.`);
-  });
-  return incident?.acknowledgement;
+/**
+ * Asks first if the incident has become worse, or somebody else has acknowledged it, since the dialog showed it.
+ * @param {Incident} shown is updated to what the question showed @param {string} action @param {Login} login @returns {Write}
+ */
+function writer(shown, action, login) {
+  const { id, acknowledgement: given } = shown;
+  return async (form, token, retry) => {
+    const expiry = given ? '' : field(form, 'expiry').value;
+    const body = {
+      author: login.may_acknowledge ? undefined : oneLine(form, 'author'),
+      note: oneLine(form, 'note'),
+      for: expiry.trim() ? expiry : undefined,
+    };
+    const current = (await currentIncident(id))?.acknowledgement;
+    if (retry && given && !current) {
+      return {};
+    }
+    const own = retry && current?.author === (body.author ?? login.user ?? '');
+    if (current && current.at !== shown.acknowledgement?.at && !own) {
+      shown.acknowledgement = current;
+      const note = current.note && `: ${current.note}`;
+      throw new NotSent(`${byAuthor('Acknowledged', current.author)} in the meantime${note}. Send again to ${given ? 'undo' : 'replace'} that.`);
+    }
+    const query = given || !shown.extent ? '' : `?extent=${shown.extent}`;
+    return request(`api/v1/incidents/${encodeURIComponent(id)}/${action}${query}`, 'POST', { token, body }).catch(async (failure) => {
+      const worse = query && failure instanceof ApiError && failure.status === 409 && (await currentIncident(id));
+      if (!worse || worse.resolved_at) {
+        throw failure;
+      }
+      Object.assign(shown, { extent: worse.extent, message: worse.message });
+      throw new NotSent(`The incident has become worse. Now ${worse.message.title} (severity: ${worse.severity}). Send again to acknowledge that.`);
+    });
+  };
 }
+
+/** @param {string} id */
+const currentIncident = (id) =>
+  fetchIncident(id).catch((failure) => {
+    throw new NotSent(`Nothing was changed: ${messageOf(failure)}.`);
+  });

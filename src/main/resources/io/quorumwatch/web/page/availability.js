@@ -1,7 +1,7 @@
 // @ts-check
 // Availability: the share of the observed time in which a cluster served. Unseen time counts for neither side.
 
-/** @import { Strip, Uptime } from './types.js' */
+/** @import { Availability, Uptime } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { seconds } from './format.js';
 import { table } from './widgets.js';
@@ -19,7 +19,7 @@ function coverage({ serving_seconds: serving, down_seconds: down, unseen_seconds
     return '';
   }
   /** @param {number} amount */
-  const roughly = (amount) => seconds(amount).split(' ').slice(0, 2).join(' ');
+  const roughly = (amount) => seconds(amount).split(' ')[0];
   return unseen > serving + down ? `seen ${roughly(serving + down)}` : `unseen ${roughly(unseen)}`;
 }
 
@@ -29,14 +29,14 @@ export const availabilityCell = (uptime, period) =>
     ${uptime ? html`${percent(uptime)} <small>${coverage(uptime)}</small>` : '–'}
   </div>`;
 
-/** @param {Strip | undefined} history */
-export function availabilityTable(history) {
+/** @param {Availability | undefined} availability */
+export function availabilityTable(availability) {
   /** @param {string} period @param {Uptime} uptime */
   const row = (period, uptime) => {
     const { down_seconds: down, planned_down_seconds: planned, unseen_seconds: unseen } = uptime;
     return [period, percent(uptime), seconds(down), seconds(planned), seconds(unseen)];
   };
-  return history
-    ? table(['Period', 'Availability', 'Down', 'Down as planned', 'Unseen'], [row('24 hours', history.availability['24h']), row('30 days', history.availability['30d'])])
+  return availability
+    ? table(['Period', 'Availability', 'Down', 'Down as planned', 'Unseen'], [row('24 hours', availability['24h']), row('30 days', availability['30d'])])
     : nothing;
 }

@@ -10,7 +10,7 @@ import { possibleCauses } from './cause.js';
 import { chartGrid } from './charts.js';
 import { blindSpots, conditions } from './conditions.js';
 import { demoControls } from './demo.js';
-import { count, duration, names } from './format.js';
+import { count, names } from './format.js';
 import { clusterHeadline, headline, incidentHeadline } from './headline.js';
 import { historyCard } from './history.js';
 import { incidentTable } from './incident-list.js';
@@ -20,13 +20,13 @@ import { outageTable } from './outages.js';
 import { incidentUrl, runbookUrl } from './routes.js';
 import { waitingCard } from './timeline.js';
 import { topology } from './topology.js';
-import { incidentBadge, isRecovering, messagePage, notice } from './widgets.js';
+import { incidentBadge, isRecovering, messagePage, notice, time } from './widgets.js';
 
 /** @param {ClusterBase} cluster */
 export const labelsOf = ({ labels = {} }) => Object.entries(labels).map(([name, value]) => `${name}=${value}`);
 
 /** @param {ClusterBase} cluster */
-export function quorumText({ stale, status, looked, votes, leaders, quorum_lost: lost, failure_tolerance: tolerance, service_needs: needs = 'majority' }) {
+export function quorumText({ stale, status, down, looked, votes, leaders, quorum_lost: lost, failure_tolerance: tolerance, service_needs: needs = 'majority' }) {
   if (stale || !looked) {
     return stale ? 'No current data' : 'Not scraped yet';
   }
@@ -36,7 +36,7 @@ export function quorumText({ stale, status, looked, votes, leaders, quorum_lost:
   if (lost || leaders.length > 1) {
     return lost ? 'Quorum is lost' : 'Split brain';
   }
-  if (status === 'not_ready') {
+  if (down || status === 'not_ready') {
     return '';
   }
   if (tolerance === null) {
@@ -57,7 +57,9 @@ export async function loadDetails(summary) {
     return [null, null];
   }
   const path = clusterPath(summary.name);
-  return Promise.all([request(path).catch(nullOn(404, 503)), cached(`${path}/charts`, 4_000).catch(nullOn(404, 503))]);
+  const [cluster, charts] = await Promise.all([request(path).catch(nullOn(404, 503)), cached(`${path}/charts`, 4_000).catch(nullOn(404, 503))]);
+  // An older agent of the fleet does not say whether the cluster is down or pages, or its window is suspended.
+  return [cluster && { ...cluster, down: summary.down, incident: summary.incident, maintenance: summary.maintenance }, charts];
 }
 
 /** @param {Common} common @param {string} name @returns {Promise<Page>} */
@@ -88,7 +90,7 @@ export async function clusterPage({ overview, maintenance, faults }, name) {
   /** @param {Incident} open @param {number} now */
   const footer = (open, now) => html`${acknowledgedNotice(open.acknowledgement, now)}
     <p class="toolbar">
-      ${incidentBadge(open, summary)} <small>Opened ${duration(now - Date.parse(open.opened_at))} ago</small>
+      ${incidentBadge(open, summary)} <small>Opened at ${time(open.opened_at, now)}</small>
       <a href=${incidentUrl(open.id)}>Timeline</a> <a href=${runbookUrl(open)}>Runbook</a>
       ${open.resolved_at || isRecovering(open, summary) ? nothing : acknowledgeButton(open, maintenance.writable, login)}
     </p>`;

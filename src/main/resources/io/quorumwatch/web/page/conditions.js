@@ -4,7 +4,7 @@
 /** @import { BlindSpot, Cluster, Finding, Verdict } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { capitalise, groupBy, label, names, quantity } from './format.js';
-import { badge, severityBadge, severityRank, table, time } from './widgets.js';
+import { badge, openBadge, severityRank, table, time } from './widgets.js';
 
 /** Describes findings that share a summary. @param {Finding[]} findings */
 export function findingText(findings) {
@@ -17,13 +17,10 @@ export function findingText(findings) {
 /** @param {Finding} a @param {Finding} b */
 const worstFirst = (a, b) => severityRank(b.severity) - severityRank(a.severity) || a.since.localeCompare(b.since);
 
-/** @param {Cluster} cluster */
-const isDown = (cluster) => cluster.quorum_lost || Boolean(cluster.incident?.down_since);
-
 /** @param {Cluster} cluster @param {number} now */
 export function conditions(cluster, now) {
   // During its recovery period, this warning would contradict the outage that it warned of.
-  const findings = cluster.findings.filter(({ condition }) => condition !== 'quorum-margin' || !isDown(cluster));
+  const findings = cluster.findings.filter(({ condition }) => condition !== 'quorum-margin' || !(cluster.down || cluster.quorum_lost));
   /** @param {Verdict['state']} state */
   const groups = (state) =>
     groupBy(
@@ -38,7 +35,7 @@ export function conditions(cluster, now) {
     <ul class="conditions">
       ${active.map(
         (group) => html`<li>
-          <span>${group[0].state === 'firing' ? severityBadge(group[0].severity) : badge('unknown', 'Pending')}</span>
+          <span>${group[0].state === 'firing' ? openBadge({ severity: group[0].severity, pages: cluster.incident?.pages ?? true }, cluster) : badge('unknown', 'Pending')}</span>
           <span title=${group[0].condition}>${findingText(group)} <small>since ${time(group[0].since, now)}</small></span>
         </li>`,
       )}

@@ -22,13 +22,16 @@ export function names(subjects, limit = 8) {
   return all.slice(0, limit).join(', ').replaceAll('->', ' → ') + (all.length > limit ? ` and ${all.length - limit} more` : '');
 }
 
+/** Keeps each number of a duration on one line with its unit. @param {string} text */
+export const keepUnits = (text) => text.replace(/(?<=\d) (?=(?:ms|s|min|h|d)\b)/g, '\u00a0');
+
 /** A duration in its two largest units, such as `4 min 10 s`. @param {number} milliseconds */
 export function duration(milliseconds) {
   const seconds = Math.max(0, Math.round(milliseconds / 1000));
   const amounts = [seconds / 86400, (seconds / 3600) % 24, (seconds / 60) % 60, seconds % 60].map(Math.floor);
   const first = amounts.findIndex(Boolean);
   const parts = ['d', 'h', 'min', 's'].map((unit, index) => amounts[index] && `${amounts[index]} ${unit}`);
-  return first < 0 ? '0 s' : parts.slice(first, first + 2).filter(Boolean).join(' ');
+  return keepUnits(first < 0 ? '0 s' : parts.slice(first, first + 2).filter(Boolean).join(' '));
 }
 
 /** @param {number | undefined} amount */

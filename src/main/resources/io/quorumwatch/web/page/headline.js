@@ -3,16 +3,17 @@
 
 /** @import { ClusterBase, Incident, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
+import { keepUnits } from './format.js';
 import { stepText } from './step.js';
-import { SYMBOLS, clusterTone, isPaging, isRecovering, severityTone } from './widgets.js';
+import { SYMBOLS, clusterTone, isRecovering, severityTone } from './widgets.js';
 
-/** @typedef {{tone: Tone, title: unknown, facts?: unknown, step?: string, paging?: boolean}} Headline */
+/** @typedef {{tone: Tone, title: unknown, facts?: string, step?: string, paging?: boolean}} Headline */
 
 /** @param {Headline} content @param {number} now @param {unknown} footer */
 export const headline = ({ tone, title, facts, step, paging }, now, footer = nothing) =>
   html`<section class="card headline ${tone} ${paging ? 'paging' : ''}">
-    <header><span aria-hidden="true">${SYMBOLS[tone]}</span><h1>${title}</h1></header>
-    ${facts ? html`<p class="facts">${facts}</p>` : nothing}
+    <header><span aria-hidden="true">${SYMBOLS[tone]}</span><h1>${typeof title === 'string' ? keepUnits(title) : title}</h1></header>
+    ${facts ? html`<p class="facts">${keepUnits(facts)}</p>` : nothing}
     ${step ? html`<div class="next"><h2>Next step</h2><p>${stepText(step, now)}</p></div>` : nothing} ${footer}
   </section>`;
 
@@ -30,7 +31,7 @@ export function incidentHeadline(incident, cluster) {
     title: message.title,
     facts: message.facts.join(' '),
     step: message.step,
-    paging: !resolved && isPaging(incident, cluster),
+    paging: incident.pages,
   };
 }
 
@@ -42,8 +43,16 @@ export function clusterHeadline(cluster) {
   }
   if (incident) {
     const tone = isRecovering(incident, cluster) ? 'good' : severityTone(incident.severity);
-    return { tone, title: incident.title, paging: isPaging(incident, cluster) };
+    return { tone, title: incident.title, paging: incident.pages };
   }
   const tone = clusterTone(cluster);
-  return { tone, title: tone === 'unknown' ? `Checking ${name}` : `${name} is ${tone === 'bad' ? 'not ready' : 'serving'}` };
+  return { tone, title: tone === 'unknown' ? `Checking ${name}` : `${name} is ${stateText(cluster)}` };
+}
+
+/** A cluster that is not critical is affected at worst, so that status does not show that it serves. @param {ClusterBase} cluster */
+function stateText({ down, status, critical }) {
+  if (down || status === 'not_ready') {
+    return down ? 'down' : 'not ready';
+  }
+  return status === 'affected' && !critical ? 'affected' : 'serving';
 }

@@ -25,7 +25,7 @@ export function historyCard(record, status, now) {
     <div class="toolbar"><h2>History</h2>${rangeButtons()}${stripLegend(LEGEND)}</div>
     ${strip({ codes: codes(periods, from, stepMs), from, stepMs }, LEGEND, `Service since ${moment(from, now)}`)}
     <div class="axis"><small>${moment(from, now)}${from > earliest ? ', first observed' : ''}</small><small>Now</small></div>
-    ${availabilityTable(status)}
+    ${availabilityTable(record?.availability)}
     ${status?.affected_seconds ? html`<small>In the last 24 hours, it was affected for ${seconds(status.affected_seconds)}.</small>` : nothing}
   </section>`;
 }

@@ -5,10 +5,10 @@
 import { html, nothing } from './lit-html.js';
 import { acknowledgedBadge } from './acknowledgement.js';
 import { request } from './api.js';
-import { duration } from './format.js';
+import { duration, keepUnits } from './format.js';
 import { receiversWithFailedPage } from './message-outcomes.js';
 import { incidentUrl } from './routes.js';
-import { badge, openBadge, table, time } from './widgets.js';
+import { badge, openBadge, severityBadge, table, time } from './widgets.js';
 
 /** @param {ClusterBase[]} clusters @returns {Promise<Page>} */
 export async function incidentListPage(clusters) {
@@ -37,9 +37,9 @@ export function incidentTable(title, incidents, now, clusters = []) {
     const { id, watched, message, acknowledgement, opened_at: opened, resolved_at: resolved } = incident;
     return [
       html`<a href=${incidentUrl(id)}><b>${titleOf(incident)}</b></a> ${acknowledgedBadge(acknowledgement)} ${failedPageBadge(incident)}
-        <small class="line">${message.facts.join(' ')}</small>`,
+        <small class="line">${keepUnits(message.facts.join(' '))}</small>`,
       watched,
-      openBadge(incident, clusters.find(({ name }) => name === watched)),
+      resolved ? severityBadge(incident.severity) : openBadge(incident, clusters.find(({ name }) => name === watched)),
       time(opened, now),
       duration((resolved ? Date.parse(resolved) : now) - Date.parse(opened)),
     ];

@@ -13,7 +13,7 @@ import { headline, incidentHeadline } from './headline.js';
 import { clusterUrl, incidentUrl, runbookUrl } from './routes.js';
 import { timeline } from './timeline.js';
 import { topology } from './topology.js';
-import { incidentBadge, isRecovering, messagePage, notice } from './widgets.js';
+import { incidentBadge, isRecovering, messagePage, notice, time } from './widgets.js';
 
 /** @param {ClusterSummary[]} clusters @param {string} id @param {boolean} writable @returns {Promise<Page>} */
 export async function incidentPage(clusters, id, writable) {
@@ -44,6 +44,6 @@ export async function incidentPage(clusters, id, writable) {
   };
 }
 
-/** @param {Incident} incident @param {number} now */
+/** An incident opens later than its outage begins, so its age would look like a second length. @param {Incident} incident @param {number} now */
 const age = ({ opened_at: opened, resolved_at: resolved }, now) =>
-  resolved ? `Was open for ${duration(Date.parse(resolved) - Date.parse(opened))}` : `Open for ${duration(now - Date.parse(opened))}`;
+  resolved ? `Was open for ${duration(Date.parse(resolved) - Date.parse(opened))}` : html`Opened at ${time(opened, now)}`;

@@ -6,13 +6,15 @@ import { html, nothing } from './lit-html.js';
 import { clock, duration, isLocalTime, label, names, toggleLocalTime, zoneName } from './format.js';
 import { maintenanceNotices } from './maintenance.js';
 import { currentRoute, redraw } from './routes.js';
-import { SYMBOLS, badge, clusterTone, isDown, isStarting, notice, statusText, statusTone } from './widgets.js';
+import { SYMBOLS, badge, clusterTone, isStarting, notice, statusText, statusTone } from './widgets.js';
 
 /** @typedef {{common: Common | null, page: Page | null, failure: string | null, receivedAt: number}} State */
 
 /** @type {Record<string, string>} */
 const AGENT_PROBLEMS = {
   lagging: 'Short of CPU, so results may be delayed',
+  paused: 'It was not running for a while, so it checks every cluster again',
+  'clock-jumped': 'Its clock jumped, so it checks every cluster again',
   joining: 'Joining the fleet',
   'cut-off': 'An agent cannot reach a cluster that another one can',
   'config-differs': 'The agents have different configurations',
@@ -69,13 +71,13 @@ function overall(state) {
   if (!state.common || isStale(state)) {
     return ['unknown', 'Unknown'];
   }
-  const { status, clusters } = state.common.overview;
-  const starting = clusters.some(isStarting) && clusters.every((cluster) => isStarting(cluster) || clusterTone(cluster) === 'good');
-  const down = clusters.filter(isDown).length;
-  if (down && status === 'not_ready') {
+  const { status, starting, clusters } = state.common.overview;
+  const checking = clusters.some(isStarting) && clusters.every((cluster) => isStarting(cluster) || clusterTone(cluster) === 'good');
+  const down = clusters.filter((cluster) => cluster.down).length;
+  if (down) {
     return ['bad', clusters.length > 1 ? `${down} down` : 'Down'];
   }
-  return starting ? ['unknown', 'Starting'] : [statusTone(status), statusText(status)];
+  return starting || checking ? ['unknown', 'Starting'] : [statusTone(status), statusText(status)];
 }
 
 /** @param {Common | null} common */

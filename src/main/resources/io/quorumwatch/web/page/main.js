@@ -6,6 +6,8 @@ import { render } from './lit-html.js';
 import { cached, messageOf, request } from './api.js';
 import { clusterPage } from './cluster.js';
 import { fleetPage } from './fleet.js';
+import { keepingFocus } from './focus.js';
+import { headline } from './headline.js';
 import { incidentPage } from './incident.js';
 import { incidentListPage } from './incident-list.js';
 import { layout, updateTab } from './layout.js';
@@ -24,6 +26,12 @@ let timer = 0;
 /** @type {number | null} */
 let scrollTarget = null;
 
+/** @type {Page} */
+const startingPage = {
+  title: 'Starting',
+  render: (now) => headline({ tone: 'unknown', title: 'The agent is starting', facts: 'This page updates by itself once the agent has loaded its clusters.' }, now),
+};
+
 /** @returns {Promise<Common>} */
 async function loadCommon() {
   const [overview, agent, maintenance, fleet, features] = await Promise.all([
@@ -39,7 +47,10 @@ async function loadCommon() {
 /** @param {Common} common @returns {Page | Promise<Page>} */
 function loadPage(common) {
   const { section, id } = currentRoute();
-  const { clusters } = common.overview;
+  const { clusters, starting } = common.overview;
+  if (starting) {
+    return startingPage;
+  }
   switch (section) {
     case 'clusters':
       return id || clusters.length === 1 ? clusterPage(common, id || clusters[0].name) : overviewPage(clusters);
@@ -84,7 +95,7 @@ function restoreScroll() {
 }
 
 function draw() {
-  render(layout(state), document.body);
+  keepingFocus(() => render(layout(state), document.body));
   updateTab(state);
 }
 

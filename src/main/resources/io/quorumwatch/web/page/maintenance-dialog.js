@@ -4,8 +4,8 @@
 /** @import { MaintenanceWindow } from './types.js' */
 /** @import { Write } from './write-dialog.js' */
 import { html, nothing } from './lit-html.js';
-import { ApiError, request } from './api.js';
-import { NotSent, field, openDialog } from './write-dialog.js';
+import { request } from './api.js';
+import { field, oneLine, openDialog } from './write-dialog.js';
 
 /** @typedef {{text: string, cluster: string, members: string[]}} Scope */
 
@@ -35,23 +35,12 @@ function startWindow(scopes) {
     const body = {
       clusters: [cluster],
       members,
-      for: apiDuration(field(form, 'duration').value),
-      reason: field(form, 'reason').value,
+      for: field(form, 'duration').value,
+      reason: oneLine(form, 'reason'),
       outage: field(form, 'outage').checked,
     };
-    return request(PATH, 'POST', { token, body, key }).catch(inDialogWords);
+    return request(PATH, 'POST', { token, body, key });
   };
-}
-
-/** Accepts a duration as the UI writes it, such as `1 h 59 min`. @param {string} text */
-const apiDuration = (text) => text.toLowerCase().replace(/\s/g, '').replace('min', 'm');
-
-/** @param {unknown} failure @returns {never} */
-function inDialogWords(failure) {
-  if (failure instanceof ApiError && failure.message.includes('"for"')) {
-    throw new NotSent('The duration needs a unit, such as 30 min, 2 h or 1 h 30 min.');
-  }
-  throw failure;
 }
 
 /** @param {MaintenanceWindow} window @param {string} scope @param {boolean} writable */

@@ -5,6 +5,7 @@
 import { html, nothing } from './lit-html.js';
 import { clusterPath, messageOf, request } from './api.js';
 import { byName, capitalise, duration, label, quantity } from './format.js';
+import { appliesTo } from './maintenance.js';
 import { redraw } from './routes.js';
 import { badge, notice, table, time } from './widgets.js';
 
@@ -57,7 +58,7 @@ export function memberTable(cluster, now) {
 /** @param {Cluster} cluster @param {Member} member @param {number} now */
 function stateCell(cluster, member, now) {
   const { name, failure, error, last_seen_at: seen } = member;
-  const silenced = cluster.maintenance.find(({ state, members }) => state === 'active' && (!members.length || members.includes(name)));
+  const silenced = cluster.maintenance.find((window) => appliesTo(window, cluster.name) && (!window.members.length || window.members.includes(name)));
   const lastSeen = seen ? `last seen ${duration(now - Date.parse(seen))} ago` : 'not reached since the agent started';
   return html`${badge(...memberStatus(cluster, member))} ${silenced ? badge('info', silenced.source === 'reservation' ? 'Planned restart' : 'Maintenance') : nothing}
     ${failure ? html`<small class="line">${label(failure)}${error && ` (${error})`}, ${lastSeen}</small>` : nothing}`;

@@ -7,11 +7,12 @@ import { acknowledgedBadge } from './acknowledgement.js';
 import { fetchHistory } from './api.js';
 import { availabilityCell } from './availability.js';
 import { labelsOf, quorumText } from './cluster.js';
-import { byName, count, duration, groupBy, moment, names } from './format.js';
+import { byName, count, duration, groupBy, keepUnits, moment, names } from './format.js';
 import { clusterHeadline, headline } from './headline.js';
+import { appliesTo } from './maintenance.js';
 import { clusterUrl, currentRoute, incidentUrl, setQuery } from './routes.js';
 import { STATUS_LEGEND, rangeButtons, statusSeries, strip, stripLegend, stripSummary } from './strip.js';
-import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, isDown, isPaging, isRecovering, isStarting, messagePage, severityBadge, severityRank } from './widgets.js';
+import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, isRecovering, isStarting, messagePage, openBadge, severityRank, severityTone } from './widgets.js';
 
 const MAX_ROWS = 500;
 const MAX_LABELS = 12;
@@ -30,16 +31,19 @@ const rank = (cluster) => STATUSES.findIndex(({ tone }) => tone === clusterTone(
 /** @param {ClusterSummary} cluster */
 const severity = (cluster) => (isRecovering(cluster.incident, cluster) ? 0 : severityRank(cluster.incident?.severity));
 
+/** @param {ClusterSummary} cluster */
+const pages = ({ incident }) => Boolean(incident?.pages);
+
 /** @param {ClusterSummary} a @param {ClusterSummary} b */
 const worstFirst = (a, b) =>
-  Number(isPaging(b.incident, b)) - Number(isPaging(a.incident, a))
+  Number(pages(b)) - Number(pages(a))
   || rank(a) - rank(b)
-  || Number(isDown(b)) - Number(isDown(a))
+  || Number(b.down) - Number(a.down)
   || severity(b) - severity(a)
   || byName(a.name, b.name);
 
 /** @param {ClusterSummary} cluster */
-const inMaintenance = (cluster) => cluster.maintenance.some(({ state }) => state === 'active');
+const inMaintenance = (cluster) => cluster.maintenance.some((window) => appliesTo(window, cluster.name));
 
 /** @param {ClusterSummary[]} clusters @returns {Promise<Page>} */
 export async function overviewPage(clusters) {
@@ -134,13 +138,13 @@ function row(cluster, series, own, now) {
   const { incident, members } = cluster;
   const facts = [cluster.profile, !cluster.stale && `${members.up}/${members.total} up`, ...labelsOf(cluster)];
   const quiet = clusterTone(cluster) === 'good' && !incident && !inMaintenance(cluster);
-  return html`<li class="cluster-row ${quiet ? 'quiet' : ''} ${isPaging(incident, cluster) ? 'paging' : ''}">
+  return html`<li class="cluster-row ${quiet ? 'quiet' : ''} ${pages(cluster) ? 'paging' : ''}">
     <div class="state">${clusterBadge(cluster)}</div>
     <div class="identity"><b>${clusterLink(cluster.name)}</b> <small>${facts.filter(Boolean).join(' · ')}</small></div>
     <div class="leaders" title="Leader">${names(cluster.leaders) || '–'}</div>
     <div class="gist">
       ${incident
-        ? html`${isPaging(incident, cluster) ? severityBadge(incident.severity) : nothing} <a href=${incidentUrl(incident.id)}>${incident.title}</a>
+        ? html`${severityTone(incident.severity) === 'bad' ? openBadge(incident, cluster) : nothing} <a href=${incidentUrl(incident.id)}>${keepUnits(incident.title)}</a>
             <small>${incident.down_since ? 'down' : 'open'} for ${duration(now - Date.parse(incident.down_since ?? incident.opened_at))}</small>`
         : html`<small>${quorumText(cluster)}</small>`}
       ${acknowledgedBadge(incident?.acknowledgement)}

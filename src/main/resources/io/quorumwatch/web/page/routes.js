@@ -32,11 +32,16 @@ export const redraw = () => dispatchEvent(new Event('redraw'));
 /** Loads the page's data again at once. */
 export const refresh = () => dispatchEvent(new Event('refresh'));
 
-/** Stores a filter in the address without adding a history entry. @param {string} key @param {string[]} values */
+/**
+ * Stores a filter in the address. Setting or clearing one adds a history entry, and changing it does not, so that Back skips each letter typed.
+ * @param {string} key @param {string[]} values
+ */
 export function setQuery(key, ...values) {
   const { section, id, query } = currentRoute();
+  const wasSet = query.has(key);
   query.delete(key);
   values.filter(Boolean).forEach((value) => query.append(key, value));
-  history.replaceState(null, '', `#/${section}${id && `/${encodeURIComponent(id)}`}?${query}`.replace(/\?$/, ''));
+  const address = `#/${section}${id && `/${encodeURIComponent(id)}`}?${query}`.replace(/\?$/, '');
+  history[wasSet === query.has(key) ? 'replaceState' : 'pushState'](null, '', address);
   redraw();
 }

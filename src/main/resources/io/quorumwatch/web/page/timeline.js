@@ -35,6 +35,7 @@ const ROWS = {
   acknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledged', subject), note: detail }),
   unacknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledgement undone', subject), note: detail }),
   'acknowledgement-expired': () => ({ tone: 'info', title: 'Acknowledgement expired' }),
+  'acknowledgement-lapsed': ({ detail }) => ({ tone: 'info', title: 'Acknowledgement lapsed', note: detail }),
 };
 
 /** @param {Incident} incident @param {Deliveries | undefined} cluster absent if it was removed @param {number} now */

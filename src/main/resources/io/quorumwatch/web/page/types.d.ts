@@ -11,6 +11,7 @@ export interface MaintenanceWindow {
   from: string | null;
   until: string;
   outage: boolean;
+  suspended_in?: string[];
   reason: string | null;
   author: string | null;
 }
@@ -31,10 +32,18 @@ export interface Deliveries {
   notifier?: string;
 }
 
+export interface Urgency {
+  severity: string;
+  pages: boolean;
+  recovering?: boolean;
+}
+
 export interface ClusterBase extends Deliveries {
   name: string;
   profile: string;
   status: string;
+  critical: boolean;
+  down: boolean;
   looked: boolean;
   stale: boolean;
   starting: boolean;
@@ -46,7 +55,7 @@ export interface ClusterBase extends Deliveries {
   failure_tolerance: number | null;
   agents: string[];
   maintenance: MaintenanceWindow[];
-  incident: { id: string; severity: string; opened_at: string; down_since?: string; title: string; cause: string; recovering?: boolean; acknowledgement?: Acknowledgement } | null;
+  incident: (Urgency & { id: string; opened_at: string; down_since?: string; title: string; cause: string; acknowledgement?: Acknowledgement }) | null;
 }
 
 export interface ClusterSummary extends ClusterBase {
@@ -116,17 +125,17 @@ export interface Cause {
   next: string;
 }
 
-export interface Incident extends Deliveries {
+export interface Incident extends Deliveries, Urgency {
   id: string;
   watched: string;
-  severity: string;
+  /** Absent once it is resolved. */
+  extent?: string;
   message: { title: string; facts: string[]; step: string };
   step?: { cause?: string };
   opened_at: string;
   resolved_at: string | null;
   resolution?: 'recovered' | 'removed' | null;
   causes: Cause[];
-  recovering?: boolean;
   acknowledgement?: Acknowledgement;
   events?: IncidentEvent[];
   /** Absent in the list of incidents. */
@@ -182,6 +191,7 @@ export interface ServiceRecord {
   until: string;
   outages: Outage[];
   periods: Period[];
+  availability: Availability;
 }
 
 export interface Strip {
@@ -191,8 +201,10 @@ export interface Strip {
   ready_seconds: number;
   affected_seconds: number;
   not_ready_seconds: number;
-  availability: Record<'24h' | '30d', Uptime>;
+  availability: Availability;
 }
+
+export type Availability = Record<'24h' | '30d', Uptime>;
 
 export interface Uptime {
   serving_seconds: number;
@@ -253,7 +265,7 @@ export interface AgentHealth {
 
 /** The data that every page needs. */
 export interface Common {
-  overview: { status: string; generated_at: string; clusters: ClusterSummary[] };
+  overview: { status: string; starting: boolean; generated_at: string; clusters: ClusterSummary[] };
   agent: AgentHealth;
   maintenance: { windows: MaintenanceWindow[]; writable: boolean; problems: string[] };
   fleet: Fleet;

@@ -1,7 +1,7 @@
 // @ts-check
 // Templates that several pages share. Every status has a symbol and a word as well as a colour.
 
-/** @import { ClusterBase, Incident, Page, Tone } from './types.js' */
+/** @import { ClusterBase, Incident, Page, Tone, Urgency } from './types.js' */
 import { html } from './lit-html.js';
 import { isLocalTime, label, moment } from './format.js';
 import { clusterUrl } from './routes.js';
@@ -20,21 +20,18 @@ export const statusText = (status) => (status === 'ready' ? 'Serving' : label(st
 /** @param {string} status */
 export const statusBadge = (status) => badge(statusTone(status), statusText(status));
 
-/** Only a proven outage is called down. A cluster is also not ready if it cannot be seen, or its data may be wrong. @param {ClusterBase} cluster */
-export const isDown = ({ stale, status, incident }) => !stale && status === 'not_ready' && Boolean(incident?.down_since);
-
 /** A check without its first result is no fault. @param {ClusterBase} cluster */
 export const isStarting = ({ stale, looked, starting, incident }) => !stale && !incident && (!looked || starting);
 
 /** @param {ClusterBase} cluster @returns {Tone} */
-export const clusterTone = (cluster) => (cluster.stale || isStarting(cluster) ? 'unknown' : statusTone(cluster.status));
+export const clusterTone = (cluster) => (cluster.stale || isStarting(cluster) ? 'unknown' : cluster.down ? 'bad' : statusTone(cluster.status));
 
 /** @param {ClusterBase} cluster */
 export function clusterBadge(cluster) {
   if (clusterTone(cluster) === 'unknown') {
     return badge('unknown', isStarting(cluster) ? 'Starting' : 'Unknown');
   }
-  return isDown(cluster) ? badge('bad', 'Down') : statusBadge(cluster.status);
+  return cluster.down ? badge('bad', 'Down') : statusBadge(cluster.status);
 }
 
 /** Higher is worse. @param {string | undefined} severity */
@@ -52,11 +49,13 @@ export const severityBadge = (severity) => badge(severityTone(severity), label(s
  */
 export const isRecovering = (incident, cluster) => Boolean(incident?.recovering && cluster && !cluster.stale && cluster.status !== 'not_ready');
 
-/** @param {{severity: string, recovering?: boolean} | null} incident @param {ClusterBase | undefined} cluster */
-export const isPaging = (incident, cluster) => severityRank(incident?.severity) >= severityRank('page') && !isRecovering(incident, cluster);
-
-/** @param {Incident} incident @param {ClusterBase | undefined} cluster */
-export const openBadge = (incident, cluster) => (isRecovering(incident, cluster) ? badge('good', 'Recovering') : severityBadge(incident.severity));
+/** A silenced incident keeps its severity, whose name would claim a page. @param {Urgency} incident @param {ClusterBase | undefined} cluster */
+export function openBadge(incident, cluster) {
+  if (isRecovering(incident, cluster)) {
+    return badge('good', 'Recovering');
+  }
+  return severityTone(incident.severity) === 'bad' && !incident.pages ? badge('info', 'Does not page') : severityBadge(incident.severity);
+}
 
 /** @param {Incident} incident @param {ClusterBase | undefined} cluster */
 export const incidentBadge = (incident, cluster) => (incident.resolved_at ? badge('good', 'Resolved') : openBadge(incident, cluster));

@@ -13,8 +13,8 @@ import { notice } from './widgets.js';
  */
 
 /**
- * `needsToken` is false if the login authorizes the change.
- * @typedef {{title: string, subject?: string, fields: unknown, write: Write, writable?: boolean, needsToken?: boolean}} Dialog
+ * `needsToken` is false if the login authorizes the change. `lead` says what the change applies to, which an attempt can update.
+ * @typedef {{title: string, subject?: string, lead?: () => string, fields: unknown, write: Write, writable?: boolean, needsToken?: boolean}} Dialog
  */
 
 /** The dialog has not sent the change, and says why. */
@@ -23,11 +23,23 @@ export class NotSent extends Error {}
 /** @param {HTMLFormElement} form @param {string} id */
 export const field = (form, id) => /** @type {HTMLInputElement} */ (form.elements.namedItem(id));
 
+/** Pasted text can have tabs, which the field shows like spaces. @param {HTMLFormElement} form @param {string} id */
+export const oneLine = (form, id) => field(form, id).value.replace(/\s+/g, ' ').trim();
+
+/** @param {HTMLFormElement} form */
+function tokenOf(form) {
+  const token = field(form, 'token').value.trim();
+  if (!token) {
+    throw new NotSent('Enter the write token.');
+  }
+  return token;
+}
+
 // A dialog acts on the view that opened it.
 addEventListener('hashchange', () => document.querySelector('dialog')?.remove());
 
 /** The dialog is outside the page's template, so that a refresh does not disturb what is being typed. @param {Dialog} content */
-export function openDialog({ title, subject, fields, write, writable = true, needsToken = true }) {
+export function openDialog({ title, subject, lead, fields, write, writable = true, needsToken = true }) {
   const dialog = document.body.appendChild(document.createElement('dialog'));
   const opener = document.activeElement;
   const heading = subject ? `${title}: ${subject}` : title;
@@ -38,6 +50,7 @@ export function openDialog({ title, subject, fields, write, writable = true, nee
     render(
       html`<form autocomplete="off" @submit=${submit}>
         <h2>${heading}</h2>
+        ${lead ? html`<p><b>${lead()}</b></p>` : nothing}
         ${editable ? [fields, needsToken ? tokenField() : nothing] : nothing}
         <div role="alert">${message}</div>
         <p class="toolbar">
@@ -65,7 +78,7 @@ export function openDialog({ title, subject, fields, write, writable = true, nee
     const view = location.hash;
     show({ editable: true, busy: true });
     try {
-      const { unconfirmed_agents: missed } = await write(form, needsToken ? field(form, 'token').value.trim() : '', retry);
+      const { unconfirmed_agents: missed } = await write(form, needsToken ? tokenOf(form) : '', retry);
       if (missed) {
         report(false, notice('warning', `Saved, but ${count(missed, 'agent')} did not confirm the change.`));
       } else {
@@ -103,7 +116,7 @@ function failureNotice(failure) {
     return notice('warning', `${capitalise(messageOf(failure))}. The change may have taken effect. It is safe to send it again unchanged.`);
   }
   const wrongToken = failure.message.startsWith('invalid token');
-  return notice('bad', wrongToken ? 'The write token is not valid.' : `Failed: ${failure.message}; ${failure.remedy}.`);
+  return notice('bad', wrongToken ? 'The write token is not valid.' : `${capitalise(failure.message)}. ${capitalise(failure.remedy)}.`);
 }
 
 /** Without a name, the field cannot become part of a submitted URL. A header allows only ASCII. */

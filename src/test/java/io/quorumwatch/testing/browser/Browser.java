@@ -110,13 +110,25 @@ public final class Browser implements AutoCloseable {
                 () -> assertThat(texts(selector)).hasSize(count));
     }
 
-    /** The rendered text of each matching element. */
+    /** The rendered text of each matching element, with plain spaces for non-breaking ones. */
     public List<String> texts(String selector) {
         Object texts = driver.executeScript(
                 "return [...document.querySelectorAll(arguments[0])].map(each => each.innerText ?? each.textContent)",
                 selector);
         return ((List<?>) Objects.requireNonNull(texts))
-                .stream().map(String::valueOf).toList();
+                .stream()
+                        .map(text -> String.valueOf(text).replace('\u00a0', ' '))
+                        .toList();
+    }
+
+    public void focus(String selector) {
+        driver.executeScript("document.querySelector(arguments[0]).focus()", selector);
+    }
+
+    /** Inserts text as from the clipboard, so that a tab does not move the focus. */
+    public void paste(String selector, String text) {
+        focus(selector);
+        driver.executeCdpCommand("Input.insertText", Map.of("text", text));
     }
 
     /** Clicks the first matching element once it exists. */
