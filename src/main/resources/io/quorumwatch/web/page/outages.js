@@ -15,7 +15,7 @@ export const downtimeLength = ({ down_seconds: down, lower_bound: lowerBound }) 
 
 /** @param {Downtime} downtime */
 export const downtimeNotes = ({ planned_seconds: planned, unseen_seconds: unseen }) =>
-  [planned && `${seconds(planned)} of it in a maintenance window`, unseen && `${seconds(unseen)} unseen`].filter(Boolean).join(', ');
+  [planned && `${seconds(planned)} of it in a maintenance window`, unseen && `${seconds(unseen)} unseen during this outage`].filter(Boolean).join(', ');
 
 /** @param {Outage[]} outages @param {Incident[]} incidents those that still have a page @param {number} now */
 export function outageTable(outages, incidents, now) {
