@@ -2,10 +2,10 @@ package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.ClientCheck.Kind;
 import io.quorumwatch.bus.ClientCheck.ServerCertificate;
+import io.quorumwatch.client.CertificateExpiry;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Requests;
 import io.quorumwatch.config.Parameters;
-import io.quorumwatch.source.scrape.TlsSessions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.ClientSSLOptions;
@@ -78,7 +78,7 @@ record CheckRun(
     /** Call for every new connection, with its session if it uses TLS. */
     void onConnected(@Nullable SSLSession session, boolean verified) {
         Requests.preventResumption(session);
-        Instant expiry = TlsSessions.certificateExpiry(session, run.startedAt());
+        Instant expiry = CertificateExpiry.ofServer(session, run.startedAt());
         if (expiry != null) {
             onCertificate.accept(new ServerCertificate(expiry, verified));
         }

@@ -110,11 +110,12 @@ public final class ClusterChecks {
     /** An HTTP check of the API that the probes use over gRPC goes there too. */
     private Checker checker(CheckSpec spec, MemberConfig member, Consumer<Boolean> onResult) {
         String path = Checker.expand(spec.http().path(), member.name(), cluster.parameters());
-        Endpoint to = reader.requests().target(Endpoint.of(member), path, 0, reader.format() != PageFormat.NONE);
+        Endpoint to =
+                RequestTargets.of(reader.requests(), Endpoint.of(member), path, 0, reader.format() != PageFormat.NONE);
         Function<Endpoint, Future<HttpSession.Connection>> connect = connector()::openForSession;
         ProbePlan.Grpc grpc = reader.probes().grpc();
         if (grpc != null && spec.ports().isEmpty() && grpc.transcoder().supports(path)) {
-            to = grpc.of(to);
+            to = RequestTargets.of(grpc, to);
             connect = endpoint -> connector().openForGrpc(endpoint, grpc);
         }
         return new Checker(

@@ -212,7 +212,7 @@ final class Connector {
             return noAddress();
         }
         Requests calls = grpc();
-        Endpoint target = api.of(endpoint);
+        Endpoint target = RequestTargets.of(api, endpoint);
         return calls.prepare(target, sessionDefaults())
                 .map(GrpcCall::options)
                 .compose(options -> calls.connectInTurn(target, options).map(connection -> {

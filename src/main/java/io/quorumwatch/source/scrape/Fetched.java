@@ -2,8 +2,10 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.source.exposition.Page;
 import java.nio.ByteBuffer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,5 +33,25 @@ record Fetched(
 
     boolean closedWithoutResponse() {
         return status == 0 && failedWith(ScrapeFailure.CLOSED);
+    }
+
+    /** Returns the response as a failure unless the request accepts its status. */
+    Fetched reviewedFor(JsonRequest request) {
+        if (failure != null || request.statuses().contains(status)) {
+            return this;
+        }
+        RequestFailure rejection = RequestFailure.ofStatus(status);
+        String error = body == null ? null : ErrorBody.explanation(body, UnaryOperator.identity());
+        return withFailure(
+                error != null && request.denied().stream().anyMatch(error::contains)
+                        ? new RequestFailure(
+                                rejection.kind(),
+                                ScrapeFailure.UNAUTHORIZED,
+                                rejection.status(),
+                                null,
+                                null,
+                                rejection.detail(),
+                                null)
+                        : rejection);
     }
 }

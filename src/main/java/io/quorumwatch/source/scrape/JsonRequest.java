@@ -1,13 +1,9 @@
 package io.quorumwatch.source.scrape;
 
 import com.fasterxml.jackson.core.JsonPointer;
-import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.client.ErrorBody;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,25 +70,5 @@ public record JsonRequest(
             @Nullable Duration every,
             boolean needsCredentials) {
         this(name, path, port, body, statuses, every, needsCredentials, null, List.of(), null);
-    }
-
-    /** Returns the response as a failure unless this request accepts its status. */
-    Fetched review(Fetched fetched) {
-        if (fetched.failure() != null || statuses.contains(fetched.status())) {
-            return fetched;
-        }
-        RequestFailure failure = RequestFailure.ofStatus(fetched.status());
-        String error = fetched.body() == null ? null : ErrorBody.explanation(fetched.body(), UnaryOperator.identity());
-        return fetched.withFailure(
-                error != null && denied.stream().anyMatch(error::contains)
-                        ? new RequestFailure(
-                                failure.kind(),
-                                ScrapeFailure.UNAUTHORIZED,
-                                failure.status(),
-                                null,
-                                null,
-                                failure.detail(),
-                                null)
-                        : failure);
     }
 }

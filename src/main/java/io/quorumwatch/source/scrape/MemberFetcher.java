@@ -123,7 +123,7 @@ final class MemberFetcher {
         RequestPlan plan = shared.reader().requests();
         for (JsonRequest json : plan.requests()) {
             if (!json.needsCredentials() || target.access().hasCredentials()) {
-                Endpoint to = plan.target(target, json.path(), json.port(), hasMetrics);
+                Endpoint to = RequestTargets.of(plan, target, json.path(), json.port(), hasMetrics);
                 requests.add(new Request(
                         json, to, json.body() == null ? null : unused -> json.body(), to.port() != target.port()));
             }
@@ -282,7 +282,7 @@ final class MemberFetcher {
                     target, inquiry, connector, intakes, shared.timers(), shared.clock(), shared.overloaded());
             connection.dateHandler(memberClock::onResponse);
             if (json != null) {
-                connection.reviewWith(json::review);
+                connection.reviewWith(fetched -> fetched.reviewedFor(json));
             }
         }
 

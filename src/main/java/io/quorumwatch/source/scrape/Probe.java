@@ -3,6 +3,7 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.client.CertificateExpiry;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.Failure;
 import io.quorumwatch.source.check.HttpSession;
@@ -32,7 +33,7 @@ final class Probe {
     /** If the plan lists no request, {@code connectionTest} is sent to the member's URL. */
     Probe(Connector connector, Endpoint target, ProbePlan plan, HttpMethod connectionTest) {
         this.connector = connector;
-        this.target = plan.grpc() == null ? target : plan.grpc().of(target);
+        this.target = plan.grpc() == null ? target : RequestTargets.of(plan.grpc(), target);
         this.plan = plan;
         this.connectionTest = connectionTest;
         session = new HttpSession(plan.login());
@@ -101,9 +102,9 @@ final class Probe {
         return (grpc == null ? connector.openForSession(target) : connector.openForGrpc(target, grpc))
                 .recover(thrown -> Failure.future(Failure.classify(thrown)))
                 .onSuccess(open -> {
-                    certificateExpiry =
-                            TlsSessions.certificateExpiry(open.http().sslSession(), now);
-                    clientCertificateExpiry = TlsSessions.clientCertificateExpiry(open.http(), now);
+                    certificateExpiry = CertificateExpiry.ofServer(open.http().sslSession(), now);
+                    clientCertificateExpiry =
+                            CertificateExpiry.ofAgent(open.http().sslSession(), now);
                     authority.onHandshake(open.http().sslSession());
                 })
                 .eventually(this::readAuthorities);

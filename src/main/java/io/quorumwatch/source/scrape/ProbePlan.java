@@ -1,6 +1,5 @@
 package io.quorumwatch.source.scrape;
 
-import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.source.check.Transcoder;
 import java.net.URI;
@@ -32,20 +31,7 @@ public record ProbePlan(
     }
 
     /** A gRPC API on another port of each member's host. */
-    public record Grpc(int port, Transcoder transcoder) {
-
-        /** It uses TLS if the member's URL does, or if the member has TLS settings. */
-        Endpoint of(Endpoint member) {
-            Endpoint moved = member.with(port, member.access());
-            return new Endpoint(
-                    moved.host(),
-                    port,
-                    member.tls() || member.access().speaksTls(),
-                    moved.path(),
-                    moved.authority(),
-                    member.access());
-        }
-    }
+    public record Grpc(int port, Transcoder transcoder) {}
 
     /**
      * The usual ports of a system whose client port may serve only gRPC.

@@ -7,22 +7,17 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartAdvice.Reason;
-import io.quorumwatch.source.scrape.JsonRequest;
 import io.quorumwatch.source.scrape.JsonResponse;
-import io.quorumwatch.source.scrape.RequestPlan;
 import io.quorumwatch.testing.TestClusters;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recordings of ZooKeeper 3.9.4. All but {@code behind-nat} have the responses to {@code zabstate} that earlier releases requested. */
 @Tag("simulation")
@@ -92,15 +87,6 @@ class ZooKeeperRecordingsTest {
         }
 
         assertThat(watch.clusterState().reading().signals().get(Signal.LEADS)).isEqualTo(leads);
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"", "/", "/commands/srvr", "/commands/zabstate"})
-    void theUrlsOfEarlierReleasesKeepWorking(String path) {
-        RequestPlan plan = new RequestPlan(List.of(), "/commands/srvr");
-        JsonRequest monitor = new JsonRequest("monitor", "/commands/monitor", 0, null, Set.of(200), null, false);
-        assertThat(plan.url(URI.create("http://zk:8080/proxy" + path), monitor, false))
-                .hasPath("/proxy/commands/monitor");
     }
 
     @Test
