@@ -119,6 +119,23 @@ class ArchitectureTest {
         slices().matching("io.quorumwatch.(*)..").should().beFreeOfCycles().check(CLASSES);
     }
 
+    @Test
+    void scrapesAndChecksFormNoCycle() {
+        slices().matching("io.quorumwatch.source.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(CLASSES.that(packages("source.scrape", "source.check")));
+    }
+
+    @Test
+    void whatTheNotifierNeedsFromTheAgentKnowsNoDelivery() {
+        noClasses()
+                .that(packages("notify.agent"))
+                .should()
+                .dependOnClassesThat(packages("notify").and(not(packages("notify.agent"))))
+                .check(CLASSES);
+    }
+
     private static DescribedPredicate<JavaClass> packages(String... names) {
         return JavaClass.Predicates.resideInAnyPackage(
                 Stream.of(names).map(ArchitectureTest::in).toArray(String[]::new));
@@ -328,18 +345,19 @@ class ArchitectureTest {
 
     @Test
     void theSharedPartsOfDeliveryKnowNoProtocol() {
+        DescribedPredicate<JavaClass> shared =
+                resideInAPackage("io.quorumwatch.notify").or(packages("notify.agent"));
         slices().matching("io.quorumwatch.notify.(*)..")
                 .should()
                 .notDependOnEachOther()
+                .ignoreDependency(DescribedPredicate.alwaysTrue(), shared)
                 .check(CLASSES);
         noClasses()
-                .that()
-                .resideInAPackage("io.quorumwatch.notify")
+                .that(shared)
                 .and()
                 .haveNameNotMatching(".*\\.ReceiverFactory(\\$.*)?")
                 .should()
-                .dependOnClassesThat()
-                .resideInAPackage("io.quorumwatch.notify.*")
+                .dependOnClassesThat(packages("notify").and(not(shared)))
                 .because("a fix for one kind of receiver must stay in its own package")
                 .check(CLASSES);
         noClasses()
@@ -354,8 +372,7 @@ class ArchitectureTest {
                 .because("what the protocols use must not lead back to the classes that build them")
                 .check(CLASSES);
         noClasses()
-                .that()
-                .resideInAPackage("io.quorumwatch.notify")
+                .that(shared)
                 .and()
                 .haveNameNotMatching(".*\\.(ReceiverFactory|Notifier|SlackPreview)(\\$.*)?")
                 .should()

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
-import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Question;
 import io.quorumwatch.profile.definition.Profile;
-import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

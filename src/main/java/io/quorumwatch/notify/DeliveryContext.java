@@ -4,6 +4,8 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.notify.Transport.Destination;
+import io.quorumwatch.notify.agent.AgentHealth;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;

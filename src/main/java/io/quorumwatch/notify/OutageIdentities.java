@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.internal.time.Instants;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

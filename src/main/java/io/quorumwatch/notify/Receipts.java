@@ -3,6 +3,7 @@ package io.quorumwatch.notify;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.internal.time.Instants;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;

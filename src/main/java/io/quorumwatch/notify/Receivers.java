@@ -5,6 +5,8 @@ import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.notify.NotificationSender.Outcome;
+import io.quorumwatch.notify.agent.AgentHealth;
+import io.quorumwatch.notify.agent.DeliveryListener;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.ArrayList;

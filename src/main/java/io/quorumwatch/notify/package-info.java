@@ -1,6 +1,6 @@
 /**
- * Keeps the receivers up to date with the open incidents. This package has what all receivers share, and each subpackage has one
- * {@link io.quorumwatch.notify.DeliveryProtocol} with its formats. Only the {@code ReceiverFactory} names them. None of these types is
+ * Keeps the receivers up to date with the open incidents. This package has what all receivers share. Each subpackage but {@code agent}
+ * has one {@link io.quorumwatch.notify.DeliveryProtocol} with its formats. Only the {@code ReceiverFactory} names them. None of these types is
  * supported API.
  *
  * <p>Nothing is queued. For each receiver, an {@link io.quorumwatch.notify.AlertTable} holds the alerts that should be open and the

@@ -3,7 +3,7 @@ package io.quorumwatch.profile;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.ProfileFit;
 import io.quorumwatch.source.exposition.Page;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -5,7 +5,7 @@ import io.quorumwatch.fleet.Deliveries;
 import io.quorumwatch.fleet.FleetCoordinator;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.incident.OutageIdentity;
-import io.quorumwatch.notify.DeliveryGate;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;

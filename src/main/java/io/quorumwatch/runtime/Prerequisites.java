@@ -7,8 +7,8 @@ import io.quorumwatch.internal.VertxSupport;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.check.Protocol;
-import io.quorumwatch.source.scrape.PageFormat;
-import io.quorumwatch.source.scrape.RequestPlan;
+import io.quorumwatch.source.scrape.reader.PageFormat;
+import io.quorumwatch.source.scrape.reader.RequestPlan;
 
 /** Checks that the host has what a configuration needs, so that nothing fails later, in the middle of an incident. */
 final class Prerequisites {

@@ -6,7 +6,7 @@ import io.quorumwatch.health.HealthAggregator;
 import io.quorumwatch.incident.journal.Journal;
 import io.quorumwatch.metrics.MetricNames;
 import io.quorumwatch.metrics.MetricsBinder;
-import io.quorumwatch.notify.DeliveryListener;
+import io.quorumwatch.notify.agent.DeliveryListener;
 import io.quorumwatch.watcher.SelfWatcher;
 import java.nio.file.Path;
 import java.util.Collection;

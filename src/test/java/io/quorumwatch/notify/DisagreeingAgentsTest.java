@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.cli.replay.EtcdModel;
 import io.quorumwatch.cli.replay.ModelEvaluation;
 import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

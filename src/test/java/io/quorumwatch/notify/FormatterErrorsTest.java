@@ -4,6 +4,7 @@ import static io.quorumwatch.notify.Trouble.OUTAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Duration;
 import java.util.AbstractMap;
 import java.util.Map;

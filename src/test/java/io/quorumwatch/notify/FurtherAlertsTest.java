@@ -8,6 +8,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.notify.ModelReceiver.Mode;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

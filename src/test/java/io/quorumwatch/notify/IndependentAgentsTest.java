@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.cli.replay.EtcdModel;
 import io.quorumwatch.cli.replay.ModelEvaluation;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;

@@ -12,6 +12,7 @@ import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.notify.ModelWatch.Sight;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import io.quorumwatch.runtime.FleetWiring;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.vertx.core.Future;

@@ -17,6 +17,7 @@ import io.quorumwatch.config.access.Secret;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.VirtualTime;
 import io.quorumwatch.notify.NotificationSender.Outcome;
+import io.quorumwatch.notify.agent.DeliveryGate;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Context;

@@ -12,6 +12,8 @@ import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.internal.time.SystemClock;
+import io.quorumwatch.notify.agent.AgentHealth;
+import io.quorumwatch.notify.agent.DeliveryListener;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;

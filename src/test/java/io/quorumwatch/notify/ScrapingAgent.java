@@ -19,6 +19,7 @@ import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.internal.time.PauseDetector;
+import io.quorumwatch.notify.agent.MonitoringCheck;
 import io.quorumwatch.runtime.FleetWiring;
 import io.quorumwatch.source.rpc.CheckpointExchange;
 import io.vertx.core.Future;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.source.scrape.LookReader;
+import io.quorumwatch.source.scrape.reader.LookReader;
 import io.quorumwatch.testing.Looks;
 import io.quorumwatch.testing.TestClusters;
 import java.util.ArrayList;

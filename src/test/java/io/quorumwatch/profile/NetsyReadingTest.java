@@ -6,7 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.source.scrape.LookReader;
+import io.quorumwatch.source.scrape.reader.LookReader;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.Looks;
 import io.quorumwatch.testing.TestClusters;

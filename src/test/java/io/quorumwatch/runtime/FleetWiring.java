@@ -1,7 +1,7 @@
 package io.quorumwatch.runtime;
 
 import io.quorumwatch.fleet.FleetCoordinator;
-import io.quorumwatch.notify.DeliveryGate;
+import io.quorumwatch.notify.agent.DeliveryGate;
 
 /** Gives simulations the parts that connect an agent to its fleet. */
 public final class FleetWiring {

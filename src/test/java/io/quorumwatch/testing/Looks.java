@@ -4,7 +4,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Instant;
 
 /** Looks at made-up members. */

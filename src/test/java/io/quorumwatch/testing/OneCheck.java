@@ -9,9 +9,9 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.scrape.ClusterChecks;
-import io.quorumwatch.source.scrape.Look;
-import io.quorumwatch.source.scrape.LookReader;
 import io.quorumwatch.source.scrape.ScrapeSettings;
+import io.quorumwatch.source.scrape.reader.Look;
+import io.quorumwatch.source.scrape.reader.LookReader;
 import io.vertx.core.Vertx;
 import java.time.Instant;
 

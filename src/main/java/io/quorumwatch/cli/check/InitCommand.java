@@ -20,7 +20,7 @@ import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.config.profile.ConfigVocabulary;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

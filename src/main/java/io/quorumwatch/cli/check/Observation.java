@@ -6,7 +6,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.PeerUrls;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.PeerRows;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

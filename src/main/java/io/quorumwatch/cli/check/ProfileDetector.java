@@ -8,7 +8,7 @@ import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

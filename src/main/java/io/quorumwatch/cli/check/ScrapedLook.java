@@ -20,7 +20,7 @@ import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.reading.ProfileFit;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -8,7 +8,7 @@ import io.quorumwatch.cli.inspect.PageExplainer.FoundSignal;
 import io.quorumwatch.profile.definition.PeerTable;
 import io.quorumwatch.source.exposition.LineFinding;
 import io.quorumwatch.source.exposition.Page;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.Map;

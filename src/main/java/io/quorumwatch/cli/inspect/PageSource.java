@@ -6,7 +6,7 @@ import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
-import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,9 +2,9 @@ package io.quorumwatch.cli.inspect;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.console.CommandFailure;
-import io.quorumwatch.source.scrape.JsonListFilter;
-import io.quorumwatch.source.scrape.JsonRequest;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonListFilter;
+import io.quorumwatch.source.scrape.json.JsonRequest;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.config.Urls;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;

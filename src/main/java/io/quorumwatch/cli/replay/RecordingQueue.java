@@ -3,7 +3,7 @@ package io.quorumwatch.cli.replay;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.AgentClock;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.source.logs.line.LineParser;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.FilterOutputStream;

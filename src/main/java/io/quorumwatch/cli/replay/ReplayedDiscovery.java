@@ -6,7 +6,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.MemberLists;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.discovery.ReplayedRoster;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

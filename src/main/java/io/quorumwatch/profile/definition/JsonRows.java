@@ -2,7 +2,7 @@ package io.quorumwatch.profile.definition;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.quorumwatch.source.exposition.Labels;
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

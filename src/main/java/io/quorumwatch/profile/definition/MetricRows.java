@@ -1,7 +1,7 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;

@@ -6,7 +6,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.config.profile.ThresholdOverride;
-import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashSet;

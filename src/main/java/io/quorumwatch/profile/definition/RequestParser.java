@@ -1,9 +1,9 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.catalogue.ProfileNode;
-import io.quorumwatch.source.scrape.JsonRequest;
-import io.quorumwatch.source.scrape.JsonResponse;
-import io.quorumwatch.source.scrape.PageFormat;
+import io.quorumwatch.source.scrape.json.JsonRequest;
+import io.quorumwatch.source.scrape.json.JsonResponse;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;

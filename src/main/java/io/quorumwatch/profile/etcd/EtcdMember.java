@@ -13,7 +13,7 @@ import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.source.scrape.ProbeResult;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
 import io.quorumwatch.state.link.UnheardPeers;
 import io.quorumwatch.state.member.DiskSync;
 import io.quorumwatch.state.member.GatewayFailure;

@@ -12,7 +12,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.google.protobuf.ByteString;
 import io.quorumwatch.profile.etcd.MessageType.Field;
-import io.quorumwatch.source.check.Transcoder;
+import io.quorumwatch.source.scrape.probe.Transcoder;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.quorumwatch.profile.etcd;
 
-import io.quorumwatch.source.scrape.ProbeResult;
-import io.quorumwatch.source.scrape.ProbeResult.Response;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
+import io.quorumwatch.source.scrape.probe.ProbeResult.Response;
 import io.quorumwatch.state.member.GatewayFailure;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -2,7 +2,7 @@ package io.quorumwatch.profile.etcd;
 
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.RequestFailure;
-import io.quorumwatch.source.scrape.ProbeResult;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.profile.etcd.HeartbeatRate.Shortfall;
 import io.quorumwatch.profile.reading.PageIndex;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.state.link.UnheardPeers;
 import java.time.Duration;
 import java.time.Instant;

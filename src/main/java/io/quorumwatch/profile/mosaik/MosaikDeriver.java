@@ -12,7 +12,7 @@ import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

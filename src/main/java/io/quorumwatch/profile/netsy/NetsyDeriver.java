@@ -10,7 +10,7 @@ import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
 import io.quorumwatch.profile.reading.SecondLeaders;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

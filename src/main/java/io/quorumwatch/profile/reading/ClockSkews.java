@@ -1,6 +1,6 @@
 package io.quorumwatch.profile.reading;
 
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

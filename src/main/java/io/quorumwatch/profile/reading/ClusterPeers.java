@@ -12,7 +12,7 @@ import io.quorumwatch.profile.definition.PeerTable;
 import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.profile.definition.Source;
 import io.quorumwatch.source.exposition.Page;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.state.ReportedPeers;
 import java.time.Duration;
 import java.time.Instant;

@@ -5,11 +5,11 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.rpc.RpcSession;
-import io.quorumwatch.source.scrape.Inquiry;
-import io.quorumwatch.source.scrape.JsonResponse;
-import io.quorumwatch.source.scrape.Look;
-import io.quorumwatch.source.scrape.ProbePlan;
-import io.quorumwatch.source.scrape.ReaderContext;
+import io.quorumwatch.source.scrape.json.JsonResponse;
+import io.quorumwatch.source.scrape.probe.ProbePlan;
+import io.quorumwatch.source.scrape.reader.Inquiry;
+import io.quorumwatch.source.scrape.reader.Look;
+import io.quorumwatch.source.scrape.reader.ReaderContext;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,7 @@ public interface Deriver {
         return ProbePlan.CONNECTION_ONLY;
     }
 
-    /** See {@link io.quorumwatch.source.scrape.LookReader#peerPort}. */
+    /** See {@link io.quorumwatch.source.scrape.reader.LookReader#peerPort}. */
     default int peerPort(Look scrape) {
         return 0;
     }
@@ -59,7 +59,7 @@ public interface Deriver {
         keepOnly(Set.of());
     }
 
-    /** An agent before this one looked until then, see {@link io.quorumwatch.source.scrape.LookReader#resume}. */
+    /** An agent before this one looked until then, see {@link io.quorumwatch.source.scrape.reader.LookReader#resume}. */
     default void resume(Instant until, List<Verdict> standing) {}
 
     /** Called once, before the first scrape, in a running agent only. */
@@ -73,7 +73,7 @@ public interface Deriver {
     /** Called instead of {@link #derive} for a failed scrape. */
     default void scrapeFailed(Look look) {}
 
-    /** What to ask the member in each look, see {@link io.quorumwatch.source.scrape.LookReader#inquiry}. */
+    /** What to ask the member in each look, see {@link io.quorumwatch.source.scrape.reader.LookReader#inquiry}. */
     default @Nullable Inquiry inquiry(MemberConfig member) {
         return null;
     }

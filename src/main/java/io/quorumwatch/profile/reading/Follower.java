@@ -4,7 +4,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.internal.time.Instants;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

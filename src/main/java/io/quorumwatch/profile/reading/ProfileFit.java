@@ -4,7 +4,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.profile.definition.IdentityRule;
 import io.quorumwatch.profile.definition.JsonSource;
 import io.quorumwatch.profile.definition.Profile;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

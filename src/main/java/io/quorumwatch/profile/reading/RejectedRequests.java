@@ -1,7 +1,7 @@
 package io.quorumwatch.profile.reading;
 
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.quorumwatch.profile.reading;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

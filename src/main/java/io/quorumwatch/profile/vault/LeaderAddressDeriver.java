@@ -6,8 +6,8 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
 import io.quorumwatch.profile.reading.Scope;
-import io.quorumwatch.source.scrape.JsonResponse;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.json.JsonResponse;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.util.HashSet;
 import java.util.Set;
 

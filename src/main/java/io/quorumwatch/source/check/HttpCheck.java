@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.client.ErrorBody;
-import io.quorumwatch.source.scrape.ProbeResult.Response;
+import io.quorumwatch.source.scrape.probe.ProbeResult.Response;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorumwatch.source.check;
 
 import io.quorumwatch.bus.PrivateJson;
-import io.quorumwatch.source.scrape.ProbePlan;
-import io.quorumwatch.source.scrape.ProbePlan.Request;
-import io.quorumwatch.source.scrape.ProbeResult.Response;
+import io.quorumwatch.source.scrape.probe.ProbePlan;
+import io.quorumwatch.source.scrape.probe.ProbePlan.Request;
+import io.quorumwatch.source.scrape.probe.ProbeResult.Response;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

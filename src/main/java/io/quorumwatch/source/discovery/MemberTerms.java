@@ -2,7 +2,7 @@ package io.quorumwatch.source.discovery;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Instant;
 import java.util.Set;
 import java.util.function.BiFunction;

@@ -6,7 +6,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.config.discovery.Pod;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.HashMap;

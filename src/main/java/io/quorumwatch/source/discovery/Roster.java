@@ -11,7 +11,7 @@ import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.source.discovery.Losses.Failure;
 import io.quorumwatch.source.discovery.MemberReport.Listed;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,6 +1,8 @@
 package io.quorumwatch.source.scrape;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.source.scrape.json.JsonRequest;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -15,6 +15,7 @@ import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.check.GrpcCall;
 import io.quorumwatch.source.check.HttpSession;
+import io.quorumwatch.source.scrape.probe.ProbePlan;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;

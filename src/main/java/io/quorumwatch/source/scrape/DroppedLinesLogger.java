@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.source.scrape.reader.Look;
 import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.client.ErrorBody;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.json.JsonRequest;
 import java.nio.ByteBuffer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.exposition.PageParser;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;

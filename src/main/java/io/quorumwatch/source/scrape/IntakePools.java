@@ -1,6 +1,8 @@
 package io.quorumwatch.source.scrape;
 
 import io.netty.util.concurrent.FastThreadLocal;
+import io.quorumwatch.source.scrape.reader.LookReader;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;

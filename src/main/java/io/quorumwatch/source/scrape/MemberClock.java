@@ -8,6 +8,7 @@ import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.client.TlsFailures;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.check.Checker;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

@@ -11,6 +11,7 @@ import io.quorumwatch.internal.time.Deadline;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.check.HttpSession;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.reader.Inquiry;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpClientResponse;

@@ -5,6 +5,8 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.check.Runner;
+import io.quorumwatch.source.scrape.probe.ProbePlan;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;

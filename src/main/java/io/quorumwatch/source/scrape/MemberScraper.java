@@ -9,6 +9,8 @@ import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.check.HandshakeTurns;
 import io.quorumwatch.source.rpc.CheckpointExchange;
+import io.quorumwatch.source.scrape.reader.LookReader;
+import io.quorumwatch.source.scrape.reader.ScrapeObserver;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

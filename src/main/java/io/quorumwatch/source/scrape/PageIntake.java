@@ -10,6 +10,8 @@ import io.quorumwatch.source.exposition.ExpositionParser;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.exposition.PageResult;
+import io.quorumwatch.source.scrape.json.JsonListFilter;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import java.nio.ByteBuffer;
 import java.util.Locale;
 import java.util.zip.DataFormatException;

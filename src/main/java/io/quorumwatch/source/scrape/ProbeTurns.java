@@ -1,5 +1,6 @@
 package io.quorumwatch.source.scrape;
 
+import io.quorumwatch.source.scrape.probe.ProbeResult;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

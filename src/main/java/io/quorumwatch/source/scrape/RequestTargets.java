@@ -1,6 +1,8 @@
 package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.client.Endpoint;
+import io.quorumwatch.source.scrape.probe.ProbePlan;
+import io.quorumwatch.source.scrape.reader.RequestPlan;
 import java.util.List;
 import java.util.regex.Pattern;
 

@@ -11,6 +11,8 @@ import io.quorumwatch.source.rpc.RpcResponse;
 import io.quorumwatch.source.rpc.RpcScheduler;
 import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.rpc.RpcTranscript;
+import io.quorumwatch.source.scrape.reader.Inquiry;
+import io.quorumwatch.source.scrape.reader.Look;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -10,6 +10,7 @@ import io.quorumwatch.client.Failure;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.PageResult;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -5,6 +5,8 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.check.Runner;
+import io.quorumwatch.source.scrape.reader.LookReader;
+import io.quorumwatch.source.scrape.reader.ScrapeObserver;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.time.Duration;

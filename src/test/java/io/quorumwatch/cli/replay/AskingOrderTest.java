@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.source.exposition.Page;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Duration;
 import java.time.Instant;

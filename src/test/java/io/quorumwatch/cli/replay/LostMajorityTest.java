@@ -8,7 +8,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;

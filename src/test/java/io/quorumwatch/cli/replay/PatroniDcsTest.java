@@ -23,7 +23,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.WatchedDcs;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.ByteBuffer;

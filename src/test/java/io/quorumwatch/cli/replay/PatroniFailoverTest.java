@@ -10,7 +10,7 @@ import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.Instants;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import java.nio.ByteBuffer;
 import java.time.Instant;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.restart.RestartAdvice;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import java.nio.ByteBuffer;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.state.DiscardedWal;
 import io.quorumwatch.state.OutdatedNodes;
 import io.quorumwatch.state.PublishedPositions;

@@ -14,7 +14,7 @@ import io.quorumwatch.bus.Signals;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.exposition.Page;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.Records;

@@ -1,8 +1,8 @@
 package io.quorumwatch.cli.replay;
 
 import io.quorumwatch.bus.ScrapeFailure;
-import io.quorumwatch.source.scrape.JsonResponse;
-import io.quorumwatch.source.scrape.ProbeResult;
+import io.quorumwatch.source.scrape.json.JsonResponse;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.quorumwatch.cli.replay.RecordingQueue.Tally;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.source.exposition.Page;
-import io.quorumwatch.source.scrape.Look;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.testing.TestClusters;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -10,7 +10,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartAdvice.Reason;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.Records;
 import java.time.Instant;

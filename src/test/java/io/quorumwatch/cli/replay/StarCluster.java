@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.restart.RestartAdvice;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartAdvice.Reason;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.TestClusters;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.source.exposition.Labels;
 import io.quorumwatch.source.exposition.Page;
 import io.quorumwatch.source.exposition.Sample;
-import io.quorumwatch.source.scrape.JsonResponse;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.CustomProfiles;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.quorumwatch.profile.etcd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.cli.replay.Replayed;
-import io.quorumwatch.source.scrape.ProbeResult;
-import io.quorumwatch.source.scrape.ProbeResult.Response;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
+import io.quorumwatch.source.scrape.probe.ProbeResult.Response;
 import io.quorumwatch.testing.Looks;
 import io.quorumwatch.testing.Records;
 import java.util.Map;

@@ -14,6 +14,7 @@ import io.quorumwatch.config.access.ClientOptions;
 import io.quorumwatch.config.access.ClientOptions.Header;
 import io.quorumwatch.config.access.ClientOptions.Proxy;
 import io.quorumwatch.config.access.Secret;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Records;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.scrape.reader.Look;
+import io.quorumwatch.source.scrape.reader.ScrapeObserver;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.TestClusters;

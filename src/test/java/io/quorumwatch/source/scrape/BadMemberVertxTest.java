@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.vertx.core.Vertx;

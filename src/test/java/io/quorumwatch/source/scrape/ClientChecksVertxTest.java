@@ -15,6 +15,8 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.reader.Look;
+import io.quorumwatch.source.scrape.reader.LookReader;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;

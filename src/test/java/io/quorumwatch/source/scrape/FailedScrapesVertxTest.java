@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.RequestFailure.Kind;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.scrape.reader.Look;
+import io.quorumwatch.source.scrape.reader.PageFormat;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.vertx.core.Vertx;

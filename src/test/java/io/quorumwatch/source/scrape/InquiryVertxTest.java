@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.rpc.AnswerParser;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;

@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.scrape.json.JsonRequest;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;

@@ -14,6 +14,7 @@ import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.source.check.HandshakeTurns;
 import io.quorumwatch.source.check.Runner;
+import io.quorumwatch.source.scrape.probe.ProbePlan;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.MockApi;

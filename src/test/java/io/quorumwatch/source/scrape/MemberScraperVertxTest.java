@@ -14,6 +14,7 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.FakeNameServer;

@@ -7,6 +7,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.access.ClientOptions;
 import io.quorumwatch.config.access.Secret;
+import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.testing.FakeAnswer;
 import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.Waiting;

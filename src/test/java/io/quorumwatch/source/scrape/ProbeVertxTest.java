@@ -13,6 +13,8 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.source.scrape.reader.Look;
+import io.quorumwatch.source.scrape.reader.ScrapeObserver;
 import io.quorumwatch.testing.Records;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;

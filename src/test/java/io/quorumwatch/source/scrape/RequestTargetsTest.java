@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.client.Endpoint;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.source.scrape.reader.RequestPlan;
 import java.net.URI;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,6 +8,7 @@ import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.ExpositionParser;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.health.HealthParser;
+import io.quorumwatch.source.scrape.json.JsonResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

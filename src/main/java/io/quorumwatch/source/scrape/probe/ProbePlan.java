@@ -1,7 +1,6 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.probe;
 
 import io.quorumwatch.config.access.UrlHost;
-import io.quorumwatch.source.check.Transcoder;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;

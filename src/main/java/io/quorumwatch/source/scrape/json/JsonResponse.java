@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param status the HTTP status; 0 if there was no response
  * @param json a missing node if the request failed or the body is not JSON
  * @param failure why the response cannot be read; null if it can
- * @param explanation as {@link Look#explanation()}; without a failure, the limit that kept the body from being parsed
+ * @param explanation as {@code Look.explanation()}; without a failure, the limit that kept the body from being parsed
  * @param sentAt when the request was sent; null unless it may be skipped, which makes the age of its response unpredictable
  */
 public record JsonResponse(

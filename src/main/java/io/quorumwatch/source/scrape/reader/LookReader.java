@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.reader;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
@@ -7,6 +7,7 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.ExpositionLimits;
 import io.quorumwatch.source.exposition.PageParser;
 import io.quorumwatch.source.rpc.RpcSession;
+import io.quorumwatch.source.scrape.probe.ProbePlan;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;

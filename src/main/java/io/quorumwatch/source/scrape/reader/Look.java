@@ -1,10 +1,12 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.reader;
 
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.Page;
+import io.quorumwatch.source.scrape.json.JsonResponse;
+import io.quorumwatch.source.scrape.probe.ProbeResult;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.List;
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param error more of why, for people; null where there is a page, or no more is known
  * @param page what was read; empty when the look failed
  * @param extra whether the look was asked out of turn: after an unexpected close, a changed probe result or a refresh request
- * @param body the page as it was written; null when there is none, and where nobody keeps pages ({@link ScrapeSettings#keptBytes})
+ * @param body the page as it was written; null when there is none, and where nobody keeps pages ({@code ScrapeSettings.keptBytes})
  * @param probe the latest completed probe of the member; null before the first
  * @param responses the latest response to each of the profile's JSON requests, by name; empty if the scrape failed, except for 401 and 403
  * @param explanation the server's own text for an error status, as one short line without our credentials; null if it gave none

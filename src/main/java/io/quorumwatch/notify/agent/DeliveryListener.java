@@ -1,9 +1,9 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.agent;
 
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** Receives the state of delivery, on the notifier's context. Receivers are named as in {@link ReceiverNames}. */
+/** Receives the state of delivery, on the notifier's context. Receivers are named as in {@code ReceiverNames}. */
 public interface DeliveryListener {
 
     void receiverAdded(String receiver);

@@ -1,4 +1,4 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.agent;
 
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.internal.ErrorBarrier;

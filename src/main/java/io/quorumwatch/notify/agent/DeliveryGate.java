@@ -1,4 +1,4 @@
-package io.quorumwatch.notify;
+package io.quorumwatch.notify.agent;
 
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.incident.OutageIdentity;
@@ -55,7 +55,7 @@ public interface DeliveryGate {
         return false;
     }
 
-    /** Whether there is a {@linkplain Receipts receipt} with this key for the change at this time, or for a later one. */
+    /** Whether there is a receipt with this key for the change at this time, or for a later one. */
     default boolean isDelivered(String cluster, String key, Instant change) {
         return false;
     }

@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.reader;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.source.exposition.Page;

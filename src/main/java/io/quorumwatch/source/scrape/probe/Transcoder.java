@@ -1,4 +1,4 @@
-package io.quorumwatch.source.check;
+package io.quorumwatch.source.scrape.probe;
 
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;

@@ -1,6 +1,7 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.reader;
 
 import io.quorumwatch.source.check.CheckSpec;
+import io.quorumwatch.source.scrape.json.JsonRequest;
 import java.util.List;
 
 /**

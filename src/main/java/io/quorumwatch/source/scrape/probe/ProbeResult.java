@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.probe;
 
 import io.quorumwatch.bus.MemberStatus.Connection;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param responses by {@link ProbePlan.Request#name()}; requests after the first one without a response are not sent and have no entry
  * @param peerCertificates the latest results for the peer ports of the whole cluster
- * @param authorityExpiry see {@link IssuingAuthority#expiry()}
+ * @param authorityExpiry see {@code IssuingAuthority.expiry()}
  */
 public record ProbeResult(
         Connection connection,

@@ -1,4 +1,4 @@
-package io.quorumwatch.source.scrape;
+package io.quorumwatch.source.scrape.json;
 
 import com.fasterxml.jackson.core.JsonPointer;
 import java.time.Duration;
