@@ -18,10 +18,13 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
 import com.tngtech.archunit.library.Architectures;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.ClusterTerms;
+import io.quorumwatch.catalogue.Layers;
+import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.generate.Scope;
 import io.quorumwatch.state.ClusterState;
@@ -214,6 +217,17 @@ class ArchitectureTest {
         onlyKnows("desk.evidence", "state", "bus", "catalogue", "config", "internal.time");
         onlyKnows("desk.diagnosis", "state", "bus", "catalogue", "config", "internal.time", "desk.evidence");
         onlyKnows("incident.diagnosis", "state", "bus", "catalogue", "config", "internal.time", "desk", "restart");
+    }
+
+    @Test
+    void nothingKeepsTheYamlOfAProfile() {
+        ArchRuleDefinition.fields()
+                .that()
+                .haveRawType(belongToAnyOf(ProfileNode.class, Layers.class))
+                .should()
+                .beDeclaredInClassesThat()
+                .haveNameMatching(".*\\.(ProfileNode|ProfileLayer|Sources|\\w+Parser)(\\$.*)?")
+                .check(CLASSES);
     }
 
     @Test

@@ -4,19 +4,16 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
-import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.source.check.CheckSpec;
+import io.quorumwatch.source.check.Protocol;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the client checks that are denied, turned off, not available or never run. */
@@ -25,40 +22,19 @@ public final class CheckBlindSpots {
     /** Every check starts with its member's first scrapes. */
     private static final Duration FIRST_RESULT = Duration.ofSeconds(30);
 
-    /** What a profile declares about its checks. */
-    private record Declared(
-            Map<ClientCheck.Kind, ProfileNode> checks,
-            Set<ClientCheck.Kind> optional,
-            @Nullable String withoutWrites,
-            boolean needsLogin) {
+    /**
+     * What a profile declares about its checks.
+     *
+     * @param withoutWrites what goes unnoticed without {@code write-check}; null if the profile names nothing
+     */
+    public record Declared(List<CheckSpec> checks, @Nullable String withoutWrites) {
 
         static Declared in(Catalogue catalogue) {
-            return catalogue.parsed(Declared.class, Declared::parse);
+            return catalogue.section(Declared.class, (layers, unused) -> new Declared(List.of(), null));
         }
 
-        private static Declared parse(Catalogue catalogue) {
-            Map<ClientCheck.Kind, ProfileNode> checks = new EnumMap<>(ClientCheck.Kind.class);
-            for (ProfileNode file : catalogue.runbook()) {
-                for (ClientCheck.Kind kind : ClientCheck.Kind.values()) {
-                    ProfileNode check = file.get("checks").get(kind.word());
-                    if (check.isMap()) {
-                        checks.put(kind, check);
-                    }
-                }
-            }
-            Set<ClientCheck.Kind> optional = EnumSet.noneOf(ClientCheck.Kind.class);
-            checks.forEach((kind, check) -> {
-                if (check.get("needs-credentials").flag()
-                        || "grpc".equals(check.get("protocol").optionalText())) {
-                    optional.add(kind);
-                }
-            });
-            ProfileNode write = checks.get(ClientCheck.Kind.WRITE);
-            return new Declared(
-                    checks,
-                    optional,
-                    write == null ? null : write.get("blind-spot").optionalText(),
-                    write != null && "postgres".equals(write.get("protocol").optionalText()));
+        Optional<CheckSpec> check(ClientCheck.Kind kind) {
+            return checks.stream().filter(check -> check.kind() == kind).findFirst();
         }
     }
 
@@ -66,30 +42,30 @@ public final class CheckBlindSpots {
 
     /** The checks that the configuration asks for. One that needs optional credentials is not among them, unless it writes. */
     public static List<ClientCheck.Kind> expected(Catalogue catalogue, ClusterConfig cluster) {
-        Declared declared = Declared.in(catalogue);
-        return declared.checks().keySet().stream()
-                .filter(kind -> kind == ClientCheck.Kind.WRITE
+        return Declared.in(catalogue).checks().stream()
+                .filter(check -> check.kind() == ClientCheck.Kind.WRITE
                         ? cluster.options().writeCheck() != null
                         : cluster.options().probeEvery() != null
-                                && !declared.optional().contains(kind))
+                                && !check.needsCredentials()
+                                && check.protocol() != Protocol.GRPC)
+                .map(CheckSpec::kind)
+                .sorted()
                 .toList();
     }
 
     /** What a declared check needs in order to run. */
     public static String requirements(Catalogue catalogue, ClientCheck.Kind kind) {
-        ProfileNode check =
-                Objects.requireNonNull(Declared.in(catalogue).checks().get(kind));
+        CheckSpec check = Declared.in(catalogue).check(kind).orElseThrow();
         List<String> needs = new ArrayList<>();
-        if (check.has("port")) {
-            needs.add("a port from the parameter or signal "
-                    + String.join(" or ", check.get("port").texts()));
+        if (!check.ports().isEmpty()) {
+            needs.add("a port from the parameter or signal " + String.join(" or ", check.ports()));
         }
-        if (check.has("when")) {
-            needs.add("a member whose signal " + check.get("when").text() + " is 1");
+        if (check.when() != null) {
+            needs.add("a member whose signal " + check.when() + " is 1");
         }
-        if (check.has("skipped")) {
-            needs.add("a response other than "
-                    + String.join(" or ", check.get("skipped").texts()));
+        if (!check.http().skipped().isEmpty()) {
+            needs.add(
+                    "a response other than " + String.join(" or ", check.http().skipped()));
         }
         return "It needs " + (needs.isEmpty() ? "a member that responds" : String.join(", and ", needs)) + ".";
     }
@@ -106,16 +82,17 @@ public final class CheckBlindSpots {
         boolean writes = state.plan().cluster().options().writeCheck() != null;
         Declared declared = Declared.in(state.plan().catalogue());
         String hidden = declared.withoutWrites();
+        Optional<CheckSpec> write = declared.check(ClientCheck.Kind.WRITE);
         if (!writes && hidden != null) {
             spots.add(new BlindSpot(
                     cluster,
                     null,
                     conditions,
                     "writes are not checked: " + hidden.strip(),
-                    declared.needsLogin()
+                    write.orElseThrow().protocol() == Protocol.POSTGRES
                             ? "Set `write-check` on the cluster, with the `basic-auth` of a PostgreSQL role."
                             : "Set `write-check: true` on the cluster."));
-        } else if (writes && !declared.checks().containsKey(ClientCheck.Kind.WRITE)) {
+        } else if (writes && write.isEmpty()) {
             spots.add(new BlindSpot(
                     cluster,
                     null,

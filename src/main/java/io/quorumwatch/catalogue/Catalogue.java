@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +29,6 @@ public final class Catalogue {
      *
      * @param metrics the metric families of each signal, by signal name
      * @param javaRules the class names of the profile's Java rules
-     * @param runbook the runbook sections of each file, base profile first
      * @param verboseLogs see {@link Catalogue#verboseLogs()}
      * @param service null if the profile does not declare what service needs
      * @hidden
@@ -38,19 +38,18 @@ public final class Catalogue {
             Set<String> capabilities,
             Map<String, List<String>> metrics,
             List<String> javaRules,
-            List<ProfileNode> runbook,
+
             @Nullable String verboseLogs,
             Topology topology,
             @Nullable ServiceNeeds service) {
 
         static final Traits NONE =
-                new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null);
+                new Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), null, Topology.MESH, null);
 
         public Traits {
             capabilities = Set.copyOf(capabilities);
             metrics = Map.copyOf(metrics);
             javaRules = List.copyOf(javaRules);
-            runbook = List.copyOf(runbook);
         }
     }
 
@@ -59,6 +58,7 @@ public final class Catalogue {
     private final List<ConditionSpec> registered;
     private final Map<String, ThresholdOverride> overrides;
     private final Traits traits;
+    private final Map<Class<?>, Object> sections = new ConcurrentHashMap<>();
     private final Map<Class<?>, Object> parsed = new ConcurrentHashMap<>();
 
     /**
@@ -86,7 +86,22 @@ public final class Catalogue {
         }
         Map<String, CatalogueEntry> all = new LinkedHashMap<>(entries);
         added.forEach(entry -> all.putIfAbsent(entry.spec().key(), entry));
-        return new Catalogue(all.values(), overrides, traits);
+        return copy(all.values(), sections.values());
+    }
+
+    /**
+     * Returns this catalogue with the parsed sections of its profile, each of another class.
+     *
+     * @hidden
+     */
+    public Catalogue withSections(List<Object> parsedSections) {
+        return copy(entries.values(), parsedSections);
+    }
+
+    private Catalogue copy(Collection<CatalogueEntry> newEntries, Collection<Object> newSections) {
+        Catalogue copy = new Catalogue(newEntries, overrides, traits);
+        newSections.forEach(section -> copy.sections.put(section.getClass(), section));
+        return copy;
     }
 
     /**
@@ -313,12 +328,14 @@ public final class Catalogue {
     }
 
     /**
-     * The runbook sections of each of the profile's files, base profile first.
+     * A section of the profile, as it was parsed when the profile was loaded. A catalogue without a profile gets what the parser makes of
+     * no files.
      *
      * @hidden
      */
-    public List<ProfileNode> runbook() {
-        return traits.runbook();
+    public <T> T section(Class<T> type, BiFunction<Layers, Catalogue, T> parser) {
+        return type.cast(sections.computeIfAbsent(
+                type, unused -> parser.apply(new Layers(List.of(), new ProfileErrors()), this)));
     }
 
     /** Returns an immutable value derived from this catalogue, computed once per type. The parser must not call this method. */

@@ -41,21 +41,15 @@ public record Chart(String key, String title, Unit unit, Value value, String sig
         }
     }
 
-    private record Declared(List<Chart> charts) {}
-
-    /**
-     * The charts of a profile, inherited ones first.
-     *
-     * @throws ProfileNode.Invalid if a {@code charts} section is invalid
-     */
+    /** The charts of a profile, inherited ones first. */
     public static List<Chart> of(Catalogue catalogue) {
-        return catalogue.parsed(Declared.class, Chart::parseAll).charts();
+        return Declarations.of(catalogue).charts();
     }
 
-    private static Declared parseAll(Catalogue catalogue) {
+    static List<Chart> parseAll(Layers layers, Catalogue catalogue) {
         Map<String, Chart> charts = new LinkedHashMap<>();
-        for (ProfileNode file : catalogue.runbook()) {
-            file.get("charts").entries().forEach((key, node) -> {
+        for (ProfileNode file : layers.files()) {
+            layers.forEach(file.get("charts"), (key, node) -> {
                 if (node.isMap()) {
                     charts.put(key, parse(key, node, catalogue));
                 } else if (node.isAbsent() || node.flag()) {
@@ -69,7 +63,7 @@ public record Chart(String key, String title, Unit unit, Value value, String sig
                         .invalid("too many charts", "at most " + MAX_CHARTS + ", including inherited ones");
             }
         }
-        return new Declared(List.copyOf(charts.values()));
+        return List.copyOf(charts.values());
     }
 
     private static Chart parse(String key, ProfileNode node, Catalogue catalogue) {

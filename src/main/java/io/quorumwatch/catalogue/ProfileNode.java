@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
@@ -37,59 +38,43 @@ public final class ProfileNode {
             Map.of("true", true, "on", true, "yes", true, "false", false, "off", false, "no", false);
     private static final String KEY = "key";
     private static final int MAX_LISTED_CHOICES = 30;
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
+
+    /** Stands for a file that does not exist. */
+    static final ProfileNode ABSENT = new ProfileNode("", 1, "", null, false);
 
     private final String file;
     private final int line;
     private final String path;
     private final @Nullable Node node;
 
-    /** The path of this value, or of the nearest enclosing one if this one is not in the file. */
-    private final String existingPath;
-
-    private final Map<String, String> patches;
     private final boolean builtIn;
 
     /** Collected on first use, and never modified. */
     private volatile @Nullable Map<String, ProfileNode> collected;
 
-    private ProfileNode(
-            String file,
-            int line,
-            String path,
-            @Nullable Node node,
-            String existingPath,
-            Map<String, String> patches,
-            boolean builtIn) {
+    private ProfileNode(String file, int line, String path, @Nullable Node node, boolean builtIn) {
+
         this.file = file;
         this.line = line;
         this.path = path;
         this.node = node;
-        this.existingPath = existingPath;
-        this.patches = patches;
+
         this.builtIn = builtIn;
     }
 
     /** Parses a document; {@code file} is the name shown in errors. */
     public static ProfileNode parse(String file, String text) {
-        return parse(file, text, Map.of());
-    }
-
-    /**
-     * Parses a document with known errors taken out, to find further ones.
-     *
-     * @param patches by {@linkplain Invalid#path() path}, the YAML that replaces a mapping's value; empty to remove a value or list item
-     */
-    public static ProfileNode parse(String file, String text, Map<String, String> patches) {
         try {
-            return new ProfileNode(file, 1, "", ProfileFiles.compose(file, text), "", Map.copyOf(patches), false);
+            return new ProfileNode(file, 1, "", ProfileFiles.compose(file, text), false);
         } catch (InvalidConfigException e) {
-            throw new Invalid(e.problems().get(0), "", Set.of(), null, true);
+            throw new Invalid(e.problems().subList(0, 1), List.of(), false);
         }
     }
 
     /** Internal: returns this value as part of a file in the agent's own jar. */
     public ProfileNode asBuiltIn() {
-        return new ProfileNode(file, line, path, node, existingPath, patches, true);
+        return new ProfileNode(file, line, path, node, true);
     }
 
     /** Internal: whether the value is from the agent's own jar, and not from a user's file. */
@@ -98,7 +83,7 @@ public final class ProfileNode {
     }
 
     private ProfileNode at(int line, String path, @Nullable Node value) {
-        return new ProfileNode(file, line, path, value, value == null ? existingPath : path, patches, builtIn);
+        return new ProfileNode(file, line, path, value, builtIn);
     }
 
     /** Whether the key is missing or has no value. */
@@ -157,15 +142,7 @@ public final class ProfileNode {
         for (NodeTuple tuple : mapping.getValue()) {
             int keyLine = lineOf(tuple.getKeyNode());
             String key = at(keyLine, path, tuple.getKeyNode()).text();
-            String keyPath = pathOf(key);
-            String patch = patches.get(keyPath);
-            ProfileNode value = at(keyLine, keyPath, patch == null ? tuple.getValueNode() : parse(file, patch).node);
-            if (patch != null) {
-                if (!patch.isEmpty()) {
-                    entries.putIfAbsent(key, value);
-                }
-                continue;
-            }
+            ProfileNode value = at(keyLine, pathOf(key), tuple.getValueNode());
             if (!own.add(key)) {
                 throw value.invalid("duplicate key", "each key once");
             } else if (tuple.getKeyNode().getTag().equals(Tag.MERGE)) {
@@ -186,10 +163,7 @@ public final class ProfileNode {
         List<ProfileNode> items = new ArrayList<>();
         for (int i = 0; i < sequence.getValue().size(); i++) {
             Node item = sequence.getValue().get(i);
-            String itemPath = path + "[" + i + "]";
-            if (!patches.containsKey(itemPath)) {
-                items.add(at(lineOf(item), itemPath, item));
-            }
+            items.add(at(lineOf(item), path + "[" + i + "]", item));
         }
         return items;
     }
@@ -264,44 +238,65 @@ public final class ProfileNode {
     /** Rejects any other key in this mapping. */
     public void allowOnly(String... keys) {
         List<String> allowed = List.of(keys);
-        entries().forEach((key, value) -> {
-            if (!allowed.contains(key)) {
-                throw value.unknown(KEY, key, allowed);
+        List<ConfigProblem> unknown = collected().entrySet().stream()
+                .filter(entry -> !allowed.contains(entry.getKey()))
+                .map(entry ->
+                        entry.getValue().unknown(KEY, entry.getKey(), allowed).problem())
+                .toList();
+        // A misspelled key, such as that of a source's request, can decide which others are allowed.
+        List<ConfigProblem> misspelled =
+                unknown.stream().filter(problem -> problem.nearest() != null).toList();
+        if (!unknown.isEmpty()) {
+            throw new Invalid(misspelled.isEmpty() ? unknown : misspelled, List.of(), builtIn);
+        }
+    }
+
+    /** This mapping with only the allowed keys. A misspelled key counts as the most similar one. */
+    ProfileNode corrected(List<String> allowed) {
+        Map<String, ProfileNode> entries = entries();
+        entries.keySet().retainAll(allowed);
+        collected().forEach((key, value) -> {
+            String meant = allowed.contains(key) ? key : ProfileFiles.suggest(key, allowed);
+            if (meant != null) {
+                entries.putIfAbsent(meant, value);
             }
         });
+        ProfileNode corrected = at(line, path, node);
+        corrected.collected = entries;
+        return corrected;
+    }
+
+    /** Checks a name that this value introduces. Such names appear in labels, JSON and generated files. */
+    public void checkName(String name) {
+        if (!NAME.matcher(name).matches()) {
+            throw invalid(
+                    "invalid name", "a lower-case letter followed by up to 62 lower-case letters, digits, - or _");
+        }
     }
 
     /** An error that quotes this value. */
     public Invalid invalid(String allowed) {
-        if (isMap() || isList()) {
-            return invalid(isMap() ? "invalid mapping" : "invalid list", allowed);
-        }
-        return invalid(isAbsent() ? "missing value" : quoted(scalar()), allowed);
+        String found = isMap() ? "invalid mapping" : isList() ? "invalid list" : quoted(scalar());
+        // A reference can have a prefix, as in member.CONDITION.
+        List<String> names = items().stream()
+                .map(item -> item.scalar().replaceFirst(".*\\.", ""))
+                .toList();
+        return error(isAbsent() ? "missing value" : found, allowed, null, names);
     }
 
     /** An error at this value's position. */
     public Invalid invalid(String found, String allowed) {
-        return error(new ConfigProblem(file, line, path, found, allowed, null), null, false);
+        return error(found, allowed, null, List.of());
     }
 
     /** An error about an unknown name, with a spelling suggestion. */
     public Invalid unknown(String kind, String name, Collection<String> known) {
         String found = "unknown " + kind + " " + quoted(name);
-        ConfigProblem problem =
-                new ConfigProblem(file, line, path, found, describe(known, kind), ProfileFiles.suggest(name, known));
-        return error(problem, kind.equals(KEY) ? null : name, true);
+        return error(found, describe(known, kind), ProfileFiles.suggest(name, known), List.of(name));
     }
 
-    private Invalid error(ConfigProblem problem, @Nullable String unknownName, boolean selfContained) {
-        Set<String> keys = new HashSet<>();
-        if (node instanceof MappingNode mapping) {
-            for (NodeTuple tuple : mapping.getValue()) {
-                if (tuple.getKeyNode() instanceof ScalarNode key) {
-                    keys.add(key.getValue());
-                }
-            }
-        }
-        return new Invalid(problem, existingPath, keys, unknownName, selfContained);
+    private Invalid error(String found, String allowed, @Nullable String nearest, List<String> names) {
+        return new Invalid(List.of(new ConfigProblem(file, line, path, found, allowed, nearest)), names, builtIn);
     }
 
     private static String describe(Collection<String> choices, String kind) {
@@ -312,12 +307,13 @@ public final class ProfileNode {
 
     private <T> T require(@Nullable T value, String allowed) {
         if (value == null) {
-            throw error(invalid(allowed).problem(), null, !isAbsent());
+            throw invalid(allowed);
         }
         return value;
     }
 
-    private String scalar() {
+    /** The text of a single value; empty for any other. */
+    public String scalar() {
         return !isAbsent() && node instanceof ScalarNode scalar ? scalar.getValue() : "";
     }
 
@@ -338,45 +334,33 @@ public final class ProfileNode {
 
         private static final long serialVersionUID = 1L;
 
-        private final transient ConfigProblem problem;
+        private final transient List<ConfigProblem> problems;
+        private final transient List<String> names;
+        private final boolean builtIn;
 
-        private final String path;
-        private final transient Set<String> keys;
-        private final @Nullable String unknownName;
-        private final boolean selfContained;
-
-        private Invalid(
-                ConfigProblem problem,
-                String path,
-                Set<String> keys,
-                @Nullable String unknownName,
-                boolean selfContained) {
-            super(problem.oneLine());
-            this.problem = problem;
-            this.path = path;
-            this.keys = keys;
-            this.unknownName = unknownName;
-            this.selfContained = selfContained;
+        private Invalid(List<ConfigProblem> problems, List<String> names, boolean builtIn) {
+            super(problems.get(0).oneLine());
+            this.problems = problems;
+            this.names = names;
+            this.builtIn = builtIn;
         }
 
-        /** The path of the smallest value that contains the error; empty for the whole file. */
-        public String path() {
-            return path;
-        }
-
-        /** Whether the other error refers to a name that this value, or its key, may have been meant to define. */
-        public boolean defines(Invalid other) {
-            String name = other.unknownName;
-            return name != null && (path.endsWith("." + name) || keys.contains(name));
-        }
-
-        /** Whether the value is wrong whatever the values beside it are. */
-        public boolean isSelfContained() {
-            return selfContained;
-        }
-
+        /** The first problem. A mapping with several unknown keys has one for each. */
         public ConfigProblem problem() {
-            return problem;
+            return problems.get(0);
+        }
+
+        List<ConfigProblem> problems() {
+            return problems;
+        }
+
+        /** The names that the rejected value may refer to. */
+        public List<String> names() {
+            return names;
+        }
+
+        boolean isBuiltIn() {
+            return builtIn;
         }
     }
 }

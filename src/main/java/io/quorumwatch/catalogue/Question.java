@@ -74,17 +74,9 @@ public record Question(
         }
     }
 
-    private record Declared(List<Question> questions) {}
-
-    /**
-     * The questions of a profile, inherited ones first.
-     *
-     * @throws ProfileNode.Invalid if a {@code questions} section is invalid
-     */
+    /** The questions of a profile, inherited ones first. */
     public static List<Question> of(Catalogue catalogue) {
-        return catalogue
-                .parsed(Declared.class, same -> new Declared(new QuestionParser(same).parse()))
-                .questions();
+        return Declarations.of(catalogue).questions();
     }
 
     /** The names of the profile's own signals, rules and parameters in its figures. */

@@ -18,7 +18,6 @@ import java.util.stream.Stream;
 final class QuestionParser {
 
     private static final int MAX_QUESTIONS = 12;
-    private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]{0,62}");
     private static final Pattern TERM = Pattern.compile("\\{term:(\\w+)}");
 
     private final Catalogue catalogue;
@@ -37,14 +36,14 @@ final class QuestionParser {
         numbers.addAll(catalogue.signals());
     }
 
-    List<Question> parse() {
-        for (ProfileNode file : catalogue.runbook()) {
-            file.get("parameters").entries().forEach((name, parameter) -> {
+    List<Question> parse(Layers layers) {
+        for (ProfileNode file : layers.files()) {
+            layers.forEach(file.get("parameters"), (name, parameter) -> {
                 if ("number".equals(parameter.get("type").optionalText())) {
                     numbers.add(name);
                 }
             });
-            file.get("questions").entries().forEach(this::read);
+            layers.forEach(file.get("questions"), this::read);
             if (questions.size() > MAX_QUESTIONS) {
                 throw file.get("questions")
                         .invalid("too many questions", "at most " + MAX_QUESTIONS + ", including inherited ones");
@@ -68,10 +67,7 @@ final class QuestionParser {
     private Question question(String key, ProfileNode node) {
         node.allowOnly(
                 "ask", "proof", "conditions", "also", "at-least", "otherwise", "given", "figures", "without-figures");
-        if (!KEY.matcher(key).matches()) {
-            throw node.invalid(
-                    "invalid name", "a lower-case letter followed by up to 62 lower-case letters, digits, - or _");
-        }
+        node.checkName(key);
         Proof proof = node.get("proof").oneOf(List.of(Proof.values()), Proof.NONE);
         if (proof == Proof.NONE && node.get("conditions").items().isEmpty()) {
             throw node.invalid("nothing would prove a yes", "conditions, a proof or both");

@@ -2,14 +2,9 @@ package io.quorumwatch.catalogue;
 
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.EnumMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +26,6 @@ public record RestartPolicy(
         Set<String> needsDcs,
         @Nullable Reads readsWithoutLeader,
         String shard) {
-
-    private static final List<Signal> SETTINGS =
-            List.of(Signal.CAN_LEAD, Signal.CONFIRMATIONS_NEEDED, Signal.CAN_CONFIRM, Signal.FOLLOWERS);
 
     /** The value that a signal must exceed: the named limit, which a cluster can override, or else {@code value}. */
     public record Threshold(@Nullable String limit, double value) {
@@ -115,9 +107,9 @@ public record RestartPolicy(
             @Nullable Fault fault,
             List<Refusal> refusals) {}
 
-    /** Returns the profile's policy, or throws the profile's usual error if the section is invalid. */
     public static RestartPolicy of(Catalogue catalogue) {
-        return catalogue.parsed(RestartPolicy.class, RestartPolicy::parse);
+        return catalogue.section(
+                RestartPolicy.class, (layers, plain) -> new RestartPolicyParser(layers, plain).parse(Set.of()));
     }
 
     /** Whether another member can take over from one with these signals only through the DCS. */
@@ -138,192 +130,5 @@ public record RestartPolicy(
     /** How to correct a voter's loopback address; empty if the profile's member list does not show where peers connect. */
     public static String loopbackCorrection(Catalogue catalogue) {
         return Declarations.of(catalogue).loopbackCorrection();
-    }
-
-    /** Throws the profile's usual error if a warning names a role that the profile does not have. */
-    public static void validateRoles(ProfileNode file, Collection<String> roles) {
-        for (ProfileNode item : file.get("restart-advice").get("warn").items()) {
-            for (String role : item.get("roles").texts()) {
-                if (!roles.contains(role)) {
-                    throw item.get("roles").unknown("role", role, roles);
-                }
-            }
-        }
-    }
-
-    private static RestartPolicy parse(Catalogue catalogue) {
-        Set<String> ignored = new HashSet<>();
-        Set<String> needsDcs = new HashSet<>();
-        List<Refusal> refusals = new ArrayList<>();
-        List<Repair> repairs = new ArrayList<>();
-        List<Warning> warnings = new ArrayList<>();
-        Map<Signal, String> settings = new EnumMap<>(Signal.class);
-        Reads reads = null;
-        String shard = "";
-        for (ProfileNode file : catalogue.runbook()) {
-            ProfileNode section = file.get("restart-advice");
-            section.allowOnly(
-                    "ignore",
-                    "refuse",
-                    "repair",
-                    "warn",
-                    "settings",
-                    "needs-dcs",
-                    "reads-without-leader",
-                    "shard",
-                    "full-database",
-                    "loopback-address",
-                    "dropout-wait",
-                    "pause-writes-for-start");
-            shard = section.has("shard") ? signal(section.get("shard"), catalogue) : shard;
-            if (section.has("reads-without-leader")) {
-                reads = reads(section.get("reads-without-leader"), catalogue);
-            }
-            section.get("needs-dcs").items().forEach(item -> needsDcs.add(signal(item, catalogue)));
-            ProfileNode named = section.get("settings");
-            named.allowOnly(SETTINGS.stream().map(Signal::word).toArray(String[]::new));
-            for (Signal signal : SETTINGS) {
-                if (named.has(signal.word())) {
-                    if (!catalogue.hasSignal(signal.word())) {
-                        throw named.invalid(signal.word(), "signals of this profile");
-                    }
-                    settings.put(signal, named.get(signal.word()).text());
-                }
-            }
-            ignored.addAll(conditions(section.get("ignore"), catalogue));
-            refusals.addAll(refusals(section.get("refuse"), catalogue));
-            for (ProfileNode item : section.get("warn").items()) {
-                item.allowOnly("roles", "signal", "above", "message", "outage", "unless-known");
-                warnings.add(new Warning(
-                        item.has("roles")
-                                ? Set.copyOf(item.get("roles").nonEmpty().texts())
-                                : Set.of(),
-                        item.has("signal") || item.has("above") ? signal(item.get("signal"), catalogue) : null,
-                        threshold(item.get("above"), catalogue),
-                        item.get("message").text(),
-                        item.has("outage") && item.get("outage").flag(),
-                        item.has("unless-known") ? signal(item.get("unless-known"), catalogue) : null));
-            }
-            section.get("repair").items().forEach(item -> repairs.add(repair(item, catalogue)));
-            validateDeclarations(section, catalogue);
-        }
-        return new RestartPolicy(
-                Set.copyOf(ignored),
-                List.copyOf(refusals),
-                List.copyOf(repairs),
-                List.copyOf(warnings),
-                Map.copyOf(settings),
-                Set.copyOf(needsDcs),
-                reads,
-                shard);
-    }
-
-    /** What {@link Declarations} reads must fail when the profile loads, and not in a refusal. */
-    private static void validateDeclarations(ProfileNode section, Catalogue catalogue) {
-        var unusedText = section.get("loopback-address").optionalText();
-        unusedText = section.get("full-database").optionalText();
-        var unusedWait = section.get("dropout-wait").optionalDuration();
-        if (section.has("pause-writes-for-start")) {
-            var unusedPause = reads(section.get("pause-writes-for-start"), catalogue);
-        }
-    }
-
-    private static Reads reads(ProfileNode node, Catalogue catalogue) {
-        node.allowOnly("signal", "message");
-        return new Reads(
-                signal(node.get("signal"), catalogue), node.get("message").text());
-    }
-
-    private static List<Refusal> refusals(ProfileNode list, Catalogue catalogue) {
-        List<Refusal> refusals = new ArrayList<>();
-        for (ProfileNode item : list.items()) {
-            item.allowOnly("signal", "above", "of", "only-with-leader", "protects-data", "unless", "message");
-            refusals.add(new Refusal(
-                    signal(item.get("signal"), catalogue),
-                    item.has("of") && item.get("of").oneOf(Map.of("member", false, "any", true)),
-                    item.has("only-with-leader") && item.get("only-with-leader").flag(),
-                    item.get("message").text(),
-                    threshold(item.get("above"), catalogue),
-                    item.has("protects-data") && item.get("protects-data").flag(),
-                    item.get("unless").items().stream()
-                            .map(entry -> waiver(entry, catalogue))
-                            .collect(Collectors.toUnmodifiableSet())));
-        }
-        return List.copyOf(refusals);
-    }
-
-    private static Repair repair(ProfileNode item, Catalogue catalogue) {
-        item.allowOnly("signal", "conditions", "cause", "fault", "despite", "refuse");
-        Set<String> repaired = conditions(item.get("conditions"), catalogue);
-        boolean needsSignal = repaired.isEmpty() && !item.has("cause") && !item.has("fault");
-        return new Repair(
-                item.has("signal") || needsSignal ? signal(item.get("signal"), catalogue) : null,
-                repaired,
-                conditions(item.get("despite"), catalogue),
-                item.has("cause") ? cause(item.get("cause"), catalogue) : null,
-                item.has("fault")
-                        ? item.get("fault")
-                                .oneOf(Map.of(
-                                        "failing",
-                                        Fault.FAILING,
-                                        "certificate-expired",
-                                        Fault.CERTIFICATE_EXPIRED,
-                                        "unresponsive",
-                                        Fault.UNRESPONSIVE,
-                                        "misconfigured",
-                                        Fault.MISCONFIGURED,
-                                        "stale-elector",
-                                        Fault.STALE_ELECTOR))
-                        : null,
-                refusals(item.get("refuse"), catalogue));
-    }
-
-    private static Threshold threshold(ProfileNode node, Catalogue catalogue) {
-        if (node.isAbsent()) {
-            return Threshold.ZERO;
-        }
-        String text = node.text();
-        if (Limit.ofKey(text) != null || catalogue.declaredLimits().contains(text)) {
-            return new Threshold(text, 0);
-        }
-        if (Character.isLetter(text.charAt(0))) {
-            throw node.invalid("a number, or a limit of this profile");
-        }
-        return new Threshold(null, node.number());
-    }
-
-    /** A misspelled signal would silently disable a safety check. */
-    private static String signal(ProfileNode node, Catalogue catalogue) {
-        if (!catalogue.hasSignal(node.text())) {
-            throw node.invalid("a signal of this profile");
-        }
-        return node.text();
-    }
-
-    private static String waiver(ProfileNode node, Catalogue catalogue) {
-        String prefix = "signal.";
-        if (!node.text().startsWith(prefix)) {
-            return cause(node, catalogue);
-        }
-        if (!catalogue.hasSignal(node.text().substring(prefix.length()))) {
-            throw node.invalid("a signal of this profile");
-        }
-        return node.text();
-    }
-
-    private static String cause(ProfileNode node, Catalogue catalogue) {
-        if (catalogue.runbook().stream().noneMatch(file -> file.get("causes").has(node.text()))) {
-            throw node.invalid("a cause that this profile declares");
-        }
-        return node.text();
-    }
-
-    private static Set<String> conditions(ProfileNode node, Catalogue catalogue) {
-        for (String key : node.texts()) {
-            if (catalogue.condition(key) == null) {
-                throw node.invalid("conditions of this profile, which has no '" + key + "'");
-            }
-        }
-        return Set.copyOf(node.texts());
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile;
 
+import io.quorumwatch.catalogue.ProfileErrors;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.definition.InvalidProfileException;
@@ -101,9 +102,8 @@ final class BuiltInProfiles {
         Deriver apply(Profile profile, ClusterConfig cluster, Predicate<String> anothersInstance);
     }
 
-    /** The profile's deriver; null if it has none or names an unknown one. */
-    static @Nullable Derivers derivers(Profile profile) {
-        String name = profile.deriver();
+    /** The derivers of this name; null for no name or an unknown one. */
+    static @Nullable Derivers derivers(@Nullable String name) {
         if (name == null) {
             return null;
         }
@@ -146,11 +146,12 @@ final class BuiltInProfiles {
     }
 
     static Profile profile(String name) {
-        try {
-            return PARSED.computeIfAbsent(name, unused -> Profiles.build(chain(name)));
-        } catch (ProfileNode.Invalid e) {
-            throw new InvalidProfileException(e.problem().oneLine());
-        }
+        return PARSED.computeIfAbsent(name, unused -> {
+            ProfileErrors errors = new ProfileErrors();
+            return Profiles.build(chain(name), errors)
+                    .orElseThrow(() ->
+                            new InvalidProfileException(errors.problems().get(0).oneLine()));
+        });
     }
 
     /** A base reads nothing by itself. As a cluster's profile, it gets the sources in {@code NAME-reply.yaml}, and their runbook. */

@@ -42,7 +42,7 @@ public record ProfileMatch(String profile, @Nullable String role) {
     }
 
     private static boolean isDeclarative(Profile profile) {
-        BuiltInProfiles.Derivers derivers = BuiltInProfiles.derivers(profile);
+        BuiltInProfiles.Derivers derivers = BuiltInProfiles.derivers(profile.deriver());
         return derivers == null
                 || (derivers.families().isEmpty() && !profile.json().sources().isEmpty());
     }

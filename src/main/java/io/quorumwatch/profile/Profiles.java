@@ -2,6 +2,8 @@ package io.quorumwatch.profile;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.Layers;
+import io.quorumwatch.catalogue.ProfileErrors;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.InvalidConfigException;
@@ -27,6 +29,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -56,7 +59,7 @@ public final class Profiles {
     /** Returns these profiles together with the ones in the files. */
     public Profiles with(List<UserProfile.File> files) throws InvalidConfigException {
         Stream<UserProfile.File> loaded = userProfiles.values().stream().flatMap(profile -> profile.files().stream());
-        return new Profiles(ProfileErrors.parse(
+        return new Profiles(LoadedProfile.parse(
                 Stream.concat(loaded, files.stream()).distinct().toList()));
     }
 
@@ -89,17 +92,15 @@ public final class Profiles {
         return userProfiles.get(name);
     }
 
-    static Profile build(List<ProfileLayer> chain) {
-        Profile profile = ProfileFile.profile(chain);
-        for (ProfileLayer layer : chain) {
-            ProfileNode name = layer.root().get("deriver").get("name");
-            if (!name.isAbsent()
-                    && name.text().equals(profile.deriver())
-                    && BuiltInProfiles.derivers(profile) == null) {
+    static Optional<Profile> build(List<ProfileLayer> chain, ProfileErrors errors) {
+        ProfileNode deriver = new Layers(chain.stream().map(ProfileLayer::root).toList(), errors).last("deriver");
+        errors.check(() -> {
+            ProfileNode name = deriver.get("name");
+            if (!name.isAbsent() && BuiltInProfiles.derivers(name.text()) == null) {
                 throw name.invalid("the name of a built-in deriver");
             }
-        }
-        return profile;
+        });
+        return ProfileFile.profile(chain, errors);
     }
 
     /** A reader for the looks at this cluster, the only one, with nothing remembered. */
@@ -114,7 +115,7 @@ public final class Profiles {
      */
     public LookReader readerFor(ClusterConfig cluster, Predicate<String> anothersInstance) {
         Profile profile = profile(cluster);
-        Derivers derivers = BuiltInProfiles.derivers(profile);
+        Derivers derivers = BuiltInProfiles.derivers(profile.deriver());
         Deriver deriver =
                 derivers == null ? Deriver.NONE : derivers.forCluster().apply(profile, cluster, anothersInstance);
         // A custom profile may read the metrics of any system.
@@ -132,7 +133,7 @@ public final class Profiles {
 
     /** The metric families that a profile reads. */
     public Set<String> families(Profile profile) {
-        Derivers derivers = BuiltInProfiles.derivers(profile);
+        Derivers derivers = BuiltInProfiles.derivers(profile.deriver());
         Set<String> families = new TreeSet<>(profile.families());
         families.addAll(derivers == null ? List.of() : derivers.families());
         return families;
@@ -146,7 +147,7 @@ public final class Profiles {
      */
     public ProfileReport report(String name, String role, Page page, Instant at) {
         Profile profile = profile(name);
-        Derivers derivers = BuiltInProfiles.derivers(profile);
+        Derivers derivers = BuiltInProfiles.derivers(profile.deriver());
         boolean tellsAlone = derivers != null && !derivers.needsHistory();
         if (!tellsAlone) {
             return ProfileReport.of(profile, role, null, null, page, Signals.NONE, null);

@@ -15,14 +15,7 @@ public final class TestCatalogues {
     /** The built-in conditions with these settings and one class of Java rules. */
     public static Catalogue withJavaRules(Map<String, ThresholdOverride> settings, Class<? extends ConcernRule> rules) {
         Catalogue.Traits traits = new Catalogue.Traits(
-                Terminology.DEFAULT,
-                Set.of(),
-                Map.of(),
-                List.of(rules.getName()),
-                List.of(),
-                null,
-                Topology.MESH,
-                null);
+                Terminology.DEFAULT, Set.of(), Map.of(), List.of(rules.getName()), null, Topology.MESH, null);
         return new Catalogue(
                 Arrays.stream(Condition.values()).map(CatalogueEntry::of).toList(), settings, traits);
     }

@@ -154,8 +154,7 @@ class SecondOpinionTest {
         watcher.catalogue = new Catalogue(
                 List.of(Catalogue.DEFAULT.entry(OUTAGE), disk),
                 Map.of(),
-                new Catalogue.Traits(
-                        Terminology.DEFAULT, Set.of(), Map.of(), List.of(), List.of(), null, Topology.MESH, null));
+                new Catalogue.Traits(Terminology.DEFAULT, Set.of(), Map.of(), List.of(), null, Topology.MESH, null));
         List<Reachability> refuting = List.of(new Reachability(1, Set.of(), "b/0", Set.of("a/1"), false));
         Set<String> reported = new HashSet<>();
         for (int second = 0; second < 90; second++) {

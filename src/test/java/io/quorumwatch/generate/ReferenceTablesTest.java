@@ -343,14 +343,20 @@ class ReferenceTablesTest {
                     .forEach(named::add);
         }
         Set<String> accepted = new TreeSet<>();
-        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                matches("\\.allowOnly\\(([^)]*)\\)", Files.readString(file))
+        Path main = Path.of("src/main/java/io/quorumwatch");
+        try (Stream<Path> files = Files.walk(main)) {
+            for (Path file : files.filter(Files::isRegularFile)
+                    .filter(each ->
+                            each.startsWith(main.resolve("catalogue")) || each.startsWith(main.resolve("profile")))
+                    .toList()) {
+                matches(
+                                "(?:\\.allowOnly\\(|\\.section\\(|(?:\\bKEYS|ATTRIBUTE_KEYS) =)([^);]*)",
+                                Files.readString(file))
                         .flatMap(arguments -> matches("\"([^\"]+)\"", arguments))
                         .forEach(accepted::add);
             }
         }
-        assertThat(accepted).contains("extends", "idle-rate", "only-with-leader");
+        assertThat(accepted).contains("extends", "idle-rate", "only-with-leader", "needs-dcs", "lock-holder");
         assertThat(accepted).filteredOn(key -> !named.contains(key)).isEmpty();
     }
 

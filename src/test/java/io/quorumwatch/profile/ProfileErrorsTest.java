@@ -151,6 +151,19 @@ class ProfileErrorsTest {
         assertThat(problems("extends: base\n" + section)).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "rules: {a: {value: leads, abov: 1}}\nrestart-advice: {ignore: [a]}\nremedies: {a: x}",
+                "causes: {a: {summary: x}}\nremedies: {a: '{nothing}'}",
+                "limits: {a: {default: x}}\nrestart-advice: {refuse: {signal: leads, above: a, message: x}}",
+                "rules: {a: {value: leads, above: 1}, a: {}}\nconditions: {a: off}",
+                "recovery: {steps: {hold: {txt: x}}}"
+            })
+    void whatRefersToAnInvalidEntryIsNotReported(String sections) {
+        assertThat(problems("extends: etcd\n" + sections)).hasSize(1);
+    }
+
     @Test
     void twoMistakesInOneEntryAreBothReported() {
         assertThat(problems("extends: base\nrequests: {self: {pth: /a, evry: 1s}}"))

@@ -1,6 +1,8 @@
 package io.quorumwatch.catalogue.runbook;
 
 import io.quorumwatch.bus.Likelihood;
+import io.quorumwatch.catalogue.CatalogueEntry;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -61,5 +63,29 @@ public record CauseSpec(
                 List.of(),
                 null,
                 null);
+    }
+
+    /** The cause of a rule that explains other conditions, merged with the one that is declared under its key. */
+    static CauseSpec ofRule(CatalogueEntry rule, @Nullable CauseSpec declared) {
+        String key = rule.spec().key();
+        CauseSpec base = declared == null ? named(key, rule.summary()) : declared;
+        Set<String> when = new HashSet<>(base.when);
+        when.add(key);
+        Set<String> explains = new HashSet<>(base.explains);
+        explains.add(key);
+        explains.addAll(rule.explains());
+        return new CauseSpec(
+                key,
+                base.summary,
+                when,
+                explains,
+                base.likelihood,
+                base.clusterWide,
+                base.dataAtRisk,
+                base.replaces,
+                base.role,
+                base.logEvents,
+                base.provenBy,
+                base.proof);
     }
 }

@@ -2,6 +2,7 @@ package io.quorumwatch.catalogue.runbook;
 
 import io.quorumwatch.bus.Word;
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Layers;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -165,9 +166,13 @@ public record RecoveryBook(
         public static final String UNCONFIGURED = "unconfigured-members";
     }
 
-    /** The plans of a profile, parsed and validated on first use. */
     public static RecoveryBook of(Catalogue catalogue) {
-        return catalogue.parsed(RecoveryBook.class, RecoveryParser::parse);
+        return catalogue.section(RecoveryBook.class, RecoveryBook::parse);
+    }
+
+    /** Parses the plans while the profile is loaded. */
+    public static RecoveryBook parse(Layers layers, Catalogue catalogue) {
+        return new RecoveryParser(layers, catalogue).parse();
     }
 
     /** Replaces each placeholder once. The function gets the template before the placeholder, and its name. */

@@ -1,6 +1,7 @@
 package io.quorumwatch.catalogue.runbook;
 
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Control;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Data;
@@ -33,48 +34,38 @@ final class RecoveryParser {
     private static final int MAX_STEPS = 500;
 
     private final Catalogue catalogue;
-    private final List<ProfileNode> sections;
+    private final Layers sections;
     private final Map<String, ProfileNode> steps;
     private final Map<String, String> values;
     private final Set<String> enclosing = new HashSet<>();
     private int parsedSteps;
 
-    private RecoveryParser(Catalogue catalogue) {
+    RecoveryParser(Layers layers, Catalogue catalogue) {
         this.catalogue = catalogue;
-        sections = Stream.concat(Stream.of(SHARED), catalogue.runbook().stream())
-                .map(file -> file.get("recovery"))
-                .toList();
-        sections.forEach(section -> section.allowOnly("data", "values", "variables", "steps", "plans"));
-        steps = merged("steps");
-        values = texts(merged("values"));
+        sections = layers.over(SHARED).section("recovery", "data", "values", "variables", "steps", "plans");
+        steps = sections.merged("steps");
+        values = sections.merged("values", (key, node) -> node.text().strip());
     }
 
-    static RecoveryBook parse(Catalogue catalogue) {
-        return new RecoveryParser(catalogue).parse();
-    }
-
-    private RecoveryBook parse() {
-        sections.forEach(section -> section.get("plans")
-                .allowOnly(Stream.of(Loss.values()).map(Loss::word).toArray(String[]::new)));
-        Map<String, ProfileNode> declared = merged("plans");
+    RecoveryBook parse() {
+        sections.all("plans")
+                .forEach(section -> sections.errors()
+                        .check(() -> section.allowOnly(
+                                Stream.of(Loss.values()).map(Loss::word).toArray(String[]::new))));
+        Map<String, ProfileNode> declared = sections.merged("plans");
         Map<Loss, Plan> plans = new EnumMap<>(Loss.class);
         for (Loss loss : Loss.values()) {
-            ProfileNode plan = declared.get(loss.word());
-            if (plan != null && !plan.isAbsent()) {
-                plans.put(loss, plan(plan));
+            ProfileNode node = declared.get(loss.word());
+            if (node != null && !node.isAbsent()) {
+                enclosing.clear();
+                sections.errors().attempt(() -> plan(node)).ifPresent(plan -> plans.put(loss, plan));
             }
         }
-        ProfileNode data = sections.stream()
-                .map(section -> section.get("data"))
-                .reduce((earlier, later) -> later.isAbsent() ? earlier : later)
-                .orElseThrow();
-        return new RecoveryBook(data(data), Collections.unmodifiableMap(plans), values, texts(merged("variables")));
-    }
-
-    private Map<String, ProfileNode> merged(String key) {
-        Map<String, ProfileNode> entries = new LinkedHashMap<>();
-        sections.forEach(section -> entries.putAll(section.get(key).entries()));
-        return entries;
+        return new RecoveryBook(
+                data(sections.last("data")),
+                Collections.unmodifiableMap(plans),
+                values,
+                sections.merged("variables", (key, node) -> node.text().strip()));
     }
 
     private static Map<String, String> texts(Map<String, ProfileNode> entries) {

@@ -1,10 +1,14 @@
 package io.quorumwatch.catalogue.runbook;
 
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Layers;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,14 +72,40 @@ public final class Runbook {
         }
     }
 
-    /** The runbook of a profile, parsed and validated on first use. */
+    /** The runbook of a profile, with the causes and steps of the catalogue's registered watchers. */
     public static Runbook of(Catalogue catalogue) {
-        return catalogue.parsed(Runbook.class, RunbookParser::parse);
+        return catalogue.parsed(
+                Runbook.class,
+                same -> same.section(Runbook.class, Runbook::parse).withRegistered(same));
+    }
+
+    /** Parses the runbook while the profile is loaded. */
+    public static Runbook parse(Layers layers, Catalogue catalogue) {
+        return new RunbookParser(catalogue).parse(layers);
+    }
+
+    private Runbook withRegistered(Catalogue catalogue) {
+        Map<String, CauseSpec> allCauses = new LinkedHashMap<>();
+        causes.forEach(cause -> allCauses.put(cause.key(), cause));
+        Map<String, List<Remedy>> allRemedies = new HashMap<>(remedies);
+        // The step of a registered watcher is shown as written, without advice on restarts that it may not ask for.
+        RemedyParser parser = new RemedyParser(catalogue, Restarts.NONE);
+        for (ConditionSpec condition : catalogue.registered()) {
+            CatalogueEntry rule = catalogue.entry(condition.key());
+            String remedy = rule.remedy();
+            if (remedy != null) {
+                allRemedies.putIfAbsent(condition.key(), List.of(parser.plain(remedy.strip())));
+            }
+            if (!rule.explains().isEmpty()) {
+                allCauses.compute(condition.key(), (key, declared) -> CauseSpec.ofRule(rule, declared));
+            }
+        }
+        return new Runbook(List.copyOf(allCauses.values()), sharedSymptoms, allRemedies, customRemedies);
     }
 
     /** Whether every profile has the cause, unlike one that a profile or a user declares. */
     public static boolean isGeneric(String cause) {
-        return RunbookParser.GENERIC_FILE.get("causes").has(cause);
+        return RunbookParser.GENERIC_CAUSES.contains(cause);
     }
 
     /** All causes, in the order that breaks ties. */

@@ -5,6 +5,8 @@ import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Layers;
+import io.quorumwatch.catalogue.ProfileErrors;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +25,10 @@ import java.util.stream.Collectors;
 /** Merges the generic runbook, the rules of a profile and its runbook sections, base profile first. */
 final class RunbookParser {
 
-    static final ProfileNode GENERIC_FILE = resource("generic-runbook.yaml");
+    private static final ProfileNode GENERIC_FILE = resource("generic-runbook.yaml");
+
+    static final Set<String> GENERIC_CAUSES =
+            Set.copyOf(GENERIC_FILE.get("causes").keys());
     private static final Pattern KEY = Pattern.compile("[a-z][a-z0-9_-]{0,63}");
 
     private final Catalogue catalogue;
@@ -44,33 +49,39 @@ final class RunbookParser {
         }
     }
 
-    private RunbookParser(Catalogue catalogue) {
+    RunbookParser(Catalogue catalogue) {
         this.catalogue = catalogue;
         conditions = catalogue.conditions().stream().map(ConditionSpec::key).collect(Collectors.toSet());
     }
 
-    static Runbook parse(Catalogue catalogue) {
-        return new RunbookParser(catalogue).parse();
-    }
-
-    private Runbook parse() {
-        List<ProfileNode> files = new ArrayList<>(List.of(GENERIC_FILE));
-        files.addAll(catalogue.runbook());
-        files.forEach(file -> file.get("symptoms").entries().forEach(this::addGroup));
-        for (ProfileNode file : files) {
-            RemedyParser parser = new RemedyParser(catalogue, Restarts.declaredBy(file, Restarts.UNDECLARED));
-            file.get("causes").entries().forEach((key, node) -> addCause(key, node, parser));
-            file.get("remedies").entries().forEach((key, node) -> addRemedy(key, node, parser));
+    Runbook parse(Layers profile) {
+        Layers layers = profile.over(GENERIC_FILE);
+        ProfileErrors errors = layers.errors();
+        layers.all("symptoms").forEach(section -> layers.forEach(section, this::addGroup));
+        for (ProfileNode file : layers.files()) {
+            RemedyParser parser = new RemedyParser(
+                    catalogue,
+                    errors.attempt(() -> Restarts.declaredBy(file, Restarts.UNDECLARED))
+                            .orElse(Restarts.UNDECLARED));
+            layers.forEach(file.get("causes"), (key, node) -> addCause(key, node, parser));
+            layers.forEach(file.get("remedies"), (key, node) -> addRemedy(key, node, parser));
             for (String section : List.of("conditions", "rules")) {
-                file.get(section).entries().forEach((key, node) -> {
+                layers.forEach(file.get(section), (key, node) -> {
                     if (node.isMap() && node.has("remedy")) {
                         ruleSources.put(key, new RuleSource(parser, node));
                     }
                 });
             }
         }
-        catalogue.conditions().forEach(condition -> addRule(catalogue.entry(condition.key())));
-        files.forEach(file -> file.get("causes").entries().forEach(this::requireRemedy));
+        catalogue.conditions().stream()
+                .filter(condition -> !condition.isRegistered())
+                .forEach(condition -> errors.check(() -> addRule(catalogue.entry(condition.key()))));
+        layers.all("causes")
+                .forEach(section -> layers.forEach(section, (key, node) -> {
+                    if (!remedies.containsKey(key) && !errors.hasFailed(key)) {
+                        throw node.get("remedy").invalid("the next step for this cause");
+                    }
+                }));
         Map<String, Set<String>> shared = new HashMap<>();
         groups.forEach((group, members) ->
                 members.forEach(condition -> shared.computeIfAbsent(condition, key -> new HashSet<>())
@@ -183,48 +194,22 @@ final class RunbookParser {
         String key = rule.spec().key();
         String remedy = rule.remedy();
         if (remedy != null && (!remedies.containsKey(key) || rule.spec() instanceof Condition)) {
-            // The step of a registered watcher is shown as written, without advice on restarts that it may not ask for.
-            Restarts restarts = rule.spec().isRegistered() ? Restarts.NONE : Restarts.UNDECLARED;
             RuleSource source = ruleSources.get(key);
             remedies.put(
                     key,
                     List.of(
                             source == null
-                                    ? new RemedyParser(catalogue, restarts).plain(remedy.strip())
+                                    ? new RemedyParser(catalogue, Restarts.UNDECLARED).plain(remedy.strip())
                                     : source.remedy(remedy.strip())));
         }
         if (!rule.explains().isEmpty()) {
-            CauseSpec base = causes.getOrDefault(key, CauseSpec.named(key, rule.summary()));
-            Set<String> when = new HashSet<>(base.when());
-            when.add(key);
-            Set<String> explains = new HashSet<>(base.explains());
-            explains.add(key);
-            explains.addAll(rule.explains());
-            put(new CauseSpec(
-                    key,
-                    base.summary(),
-                    when,
-                    explains,
-                    base.likelihood(),
-                    base.clusterWide(),
-                    base.dataAtRisk(),
-                    base.replaces(),
-                    base.role(),
-                    base.logEvents(),
-                    base.provenBy(),
-                    base.proof()));
+            put(CauseSpec.ofRule(rule, causes.get(key)));
         }
     }
 
     private void put(CauseSpec cause) {
         if (causes.put(cause.key(), cause) == null) {
             order.add(cause.key());
-        }
-    }
-
-    private void requireRemedy(String key, ProfileNode node) {
-        if (!remedies.containsKey(key)) {
-            throw node.get("remedy").invalid("the next step for this cause");
         }
     }
 }

@@ -1,10 +1,10 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileClasses;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.runbook.Cause;
-import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -45,25 +45,13 @@ public final class Diagnoses {
 
     private final List<Diagnosis> all = new ArrayList<>(GENERIC);
 
-    private Diagnoses(Catalogue catalogue) {
-
-        for (ProfileNode file : catalogue.runbook()) {
-            if (file.has("diagnoses")) {
-                file.get("diagnoses").items().forEach(name -> all.add(load(name)));
-            }
-        }
-    }
-
-    /** Parses the profile's runbook and loads its diagnoses; throws {@link ProfileNode.Invalid} if either is invalid. */
-    public static void validate(Catalogue catalogue) {
-        var unusedRunbook = Runbook.of(catalogue);
-        var unusedHeadlines = Headlines.of(catalogue);
-        var unusedMeasurements = Measurements.of(catalogue);
-        var unusedDiagnoses = of(catalogue);
+    /** Instantiates the profile's diagnoses while it is loaded. */
+    public Diagnoses(Layers layers) {
+        all.addAll(layers.allItems("diagnoses", Diagnoses::load));
     }
 
     public static Diagnoses of(Catalogue catalogue) {
-        return catalogue.parsed(Diagnoses.class, Diagnoses::new);
+        return catalogue.section(Diagnoses.class, (layers, unused) -> new Diagnoses(layers));
     }
 
     private static Diagnosis load(ProfileNode name) {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.ConditionText;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.Texts;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
@@ -28,15 +29,13 @@ public final class Headlines {
 
     private final SortedMap<String, String> templates = new TreeMap<>(SHARED);
 
-    private Headlines(Catalogue catalogue) {
-        catalogue
-                .runbook()
-                .forEach(file ->
-                        file.get("headlines").entries().forEach((cause, text) -> templates.put(cause, text.text())));
+    /** Parses the headlines while the profile is loaded. */
+    public Headlines(Layers layers) {
+        templates.putAll(layers.merged("headlines", (cause, text) -> text.text()));
     }
 
     public static Headlines of(Catalogue catalogue) {
-        return catalogue.parsed(Headlines.class, Headlines::new);
+        return catalogue.section(Headlines.class, (layers, unused) -> new Headlines(layers));
     }
 
     /** The key of the cause's headline. A variant of its step can have its own, and so can a signal that its member reports. */

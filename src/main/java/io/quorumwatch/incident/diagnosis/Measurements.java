@@ -3,6 +3,7 @@ package io.quorumwatch.incident.diagnosis;
 import io.quorumwatch.bus.Durations;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -28,16 +29,17 @@ public final class Measurements {
 
     private final Map<String, String> templates = new HashMap<>();
 
-    private Measurements(Catalogue catalogue) {
-        for (ProfileNode file : catalogue.runbook()) {
+    /** Parses the templates while the profile is loaded. */
+    public Measurements(Layers layers) {
+        for (ProfileNode file : layers.files()) {
             // A rule that replaces an inherited one may measure something else.
             file.get("rules").keys().forEach(templates::remove);
-            file.get("measurements").entries().forEach((condition, text) -> templates.put(condition, read(text)));
+            layers.forEach(file.get("measurements"), (condition, text) -> templates.put(condition, read(text)));
         }
     }
 
     public static Measurements of(Catalogue catalogue) {
-        return catalogue.parsed(Measurements.class, Measurements::new);
+        return catalogue.section(Measurements.class, (layers, unused) -> new Measurements(layers));
     }
 
     private static String read(ProfileNode node) {

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Action;
 import io.quorumwatch.bus.Action.Aspect;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.LinkSource;
 import io.quorumwatch.catalogue.runbook.ActionSpec;
 import io.quorumwatch.catalogue.runbook.Cause;
@@ -141,8 +142,8 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
                         suspects.stream().allMatch(member -> member.name().equals(verdict.subject())))
                 .sorted(new CauseGraph(file).mostSevereFirst())
                 .map(verdict -> Step.about(verdict.condition() + Runbook.FIRST, verdict))
-                .filter(step -> file.plan().catalogue().runbook().stream()
-                        .anyMatch(layer -> layer.get("remedies").has(step.remedy())))
+                .filter(step ->
+                        Declarations.of(file.plan().catalogue()).remedies().contains(step.remedy()))
                 .filter(step -> onlyInspects(step, isGuess ? NEUTRAL : Set.of(Aspect.values())))
                 .findFirst();
     }

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.summary;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.WatchPlan;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -56,8 +57,7 @@ public final class ThresholdText {
     }
 
     private static boolean isUsersRule(String condition, WatchPlan plan) {
-        return plan.catalogue().runbook().stream()
-                .anyMatch(file -> !file.isBuiltIn() && file.get("rules").has(condition));
+        return Declarations.of(plan.catalogue()).userRules().contains(condition);
     }
 
     private static Optional<String> detailOf(String condition, Incident incident) {

@@ -10,8 +10,8 @@ import io.quorumwatch.catalogue.CatalogueEntry;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.catalogue.ConditionText;
-import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.Hold;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.ProfileCondition;
 import io.quorumwatch.catalogue.ProfileNode;
@@ -60,13 +60,13 @@ final class CatalogueParser {
     private final Map<String, CatalogueEntry> entries = new LinkedHashMap<>();
     private final Map<String, ThresholdOverride> settings = new HashMap<>();
 
-    CatalogueParser(Layers layers, Set<String> roles, Set<String> groupRoles) {
+    CatalogueParser(Layers layers, Catalogue.Traits traits, Set<String> roles, Set<String> groupRoles) {
         this.layers = layers;
-        this.traits = TraitsParser.parse(layers, roles, groupRoles);
+        this.traits = traits;
         this.rules = new RuleParser(layers, limits.keySet(), roles, groupRoles);
     }
 
-    Catalogue parse() {
+    Catalogue parse(List<ProfileLayer> chain) {
         for (Condition condition : Condition.values()) {
             entries.put(condition.key(), Catalogue.DEFAULT.entry(condition.key()));
             if (!condition.aboutTheAgent() && !ALWAYS_ON.contains(condition)) {
@@ -76,14 +76,14 @@ final class CatalogueParser {
         if (traits.topology() == Topology.EXTERNAL) {
             settings.put(Condition.SPLIT_BRAIN_RISK.key(), ON);
         }
-        if (layers.files().stream().anyMatch(file -> file.root().has("checks"))) {
+        if (!layers.last("checks").isAbsent()) {
             settings.put(Condition.CLIENT_CHECK_FAILING.key(), ON);
         }
-        for (ProfileLayer file : layers.files()) {
+        for (ProfileLayer file : chain) {
             conditionKeys.addAll(file.root().get("rules").keys());
-            file.root().get("limits").entries().forEach(this::readLimit);
-            file.root().get("rules").entries().forEach((key, node) -> readRule(file, key, node));
-            file.root().get("conditions").entries().forEach(this::readCondition);
+            layers.forEach(file.root().get("limits"), this::readLimit);
+            layers.forEach(file.root().get("rules"), (key, node) -> readRule(file, key, node));
+            layers.forEach(file.root().get("conditions"), this::readCondition);
         }
         return new Catalogue(entries.values(), settings, traits);
     }
@@ -91,7 +91,7 @@ final class CatalogueParser {
     private void readLimit(String key, ProfileNode node) {
         if (node.isMap()) {
             node.allowOnly("default");
-            Layers.checkName(key, node);
+            node.checkName(key);
             if (entries.containsKey(key)) {
                 throw node.invalid("name is taken by a condition", "a different name for the limit");
             }
@@ -109,7 +109,7 @@ final class CatalogueParser {
     }
 
     private void readRule(ProfileLayer file, String key, ProfileNode node) {
-        Layers.checkName(key, node);
+        node.checkName(key);
         node.allowOnly(
                 "concern",
                 "value",
@@ -137,8 +137,6 @@ final class CatalogueParser {
                 "wrong-data",
                 "stops-writes",
                 "needs");
-        var unusedScope = Declarations.WrongDataScope.read(node);
-        var unusedFlag = node.get("stops-writes").flag();
         Condition builtIn = Condition.ofKey(key);
         if (limits.containsKey(key)
                 || (builtIn != null && (builtIn.aboutTheAgent() || !CONCERNS.contains(builtIn.concern())))) {

@@ -1,22 +1,35 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.bus.ClientCheck.Kind;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.source.check.CheckSpec;
 import io.quorumwatch.source.check.Protocol;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** Parses a profile's {@code checks}. */
 final class ChecksParser {
 
+    private static final List<String> KEYS = List.of("connect", "read", "write");
+
     private ChecksParser() {}
 
-    static List<CheckSpec> parse(Layers layers) {
-        layers.all("checks").forEach(section -> section.allowOnly("connect", "read", "write"));
-        return layers.merged("checks").entrySet().stream()
-                .map(entry -> check(Kind.valueOf(entry.getKey().toUpperCase(Locale.ROOT)), entry.getValue()))
-                .toList();
+    static CheckBlindSpots.Declared parse(Layers layers) {
+        Map<String, CheckSpec> checks = layers.merged("checks", (key, node) -> {
+            if (!KEYS.contains(key)) {
+                throw node.unknown("key", key, KEYS);
+            }
+            return check(Kind.valueOf(key.toUpperCase(Locale.ROOT)), node);
+        });
+        ProfileNode write = layers.merged("checks").get("write");
+        // Anything but text is ignored, as it has never been an error.
+        String withoutWrites =
+                write == null || !write.isMap() ? "" : write.get("blind-spot").scalar();
+        return new CheckBlindSpots.Declared(
+                List.copyOf(checks.values()), withoutWrites.isBlank() ? null : withoutWrites);
     }
 
     private static CheckSpec check(Kind kind, ProfileNode node) {

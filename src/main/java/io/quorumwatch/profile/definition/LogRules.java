@@ -2,11 +2,11 @@ package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -43,25 +43,20 @@ public record LogRules(List<LineRule> lines, Map<String, List<String>> fields, L
     /** Parses the optional sections {@code logs}, {@code log-fields} and {@code fatal-errors}. */
     static LogRules read(Layers layers) {
         List<LineRule> lines = new ArrayList<>();
-        layers.merged("logs").forEach((name, patterns) -> {
-            Layers.checkName(name, patterns);
+        layers.errors().forEach(layers.merged("logs"), (name, patterns) -> {
+            patterns.checkName(name);
             EventKind kind = EventKind.named(name);
             if (kind == EventKind.LOG_FOLLOWED || kind == EventKind.LOG_LOST) {
                 throw patterns.invalid("reserved name", "a different name for the event");
             }
             patterns.nonEmpty().items().forEach(pattern -> lines.add(rule(name, pattern, layers.last("roles"))));
         });
-        Map<String, List<String>> fields = new LinkedHashMap<>();
-        layers.merged("log-fields")
-                .forEach((name, keys) -> fields.put(name, keys.nonEmpty().texts()));
+        Map<String, List<String>> fields =
+                layers.merged("log-fields", (name, keys) -> keys.nonEmpty().texts());
         if (fields.size() > LogEvent.MOST_FIELDS) {
             throw layers.last("log-fields").invalid(fields.size() + " names", "at most " + LogEvent.MOST_FIELDS);
         }
-        List<String> fatalErrors = layers.all("fatal-errors")
-                .flatMap(list -> list.items().stream())
-                .map(LogRules::fatalError)
-                .toList();
-        return new LogRules(lines, fields, fatalErrors);
+        return new LogRules(lines, fields, layers.allItems("fatal-errors", LogRules::fatalError));
     }
 
     private static String fatalError(ProfileNode item) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,10 +10,9 @@ final class PeersParser {
 
     private PeersParser() {}
 
-    static List<PeerTable> parse(ProfileNode section, RequestParser requests) {
-        return section.items().stream()
-                .map(table -> table.has("label") ? fromMetrics(table, requests) : fromJson(table, requests))
-                .toList();
+    static List<PeerTable> parse(Layers layers, RequestParser requests) {
+        return layers.lastItems(
+                "peers", table -> table.has("label") ? fromMetrics(table, requests) : fromJson(table, requests));
     }
 
     private static PeerTable fromMetrics(ProfileNode table, RequestParser requests) {

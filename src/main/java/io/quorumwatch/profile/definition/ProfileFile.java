@@ -1,16 +1,21 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.blindspot.CheckBlindSpots;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Catalogue;
-import io.quorumwatch.catalogue.Chart;
 import io.quorumwatch.catalogue.Declarations;
+import io.quorumwatch.catalogue.Layers;
+import io.quorumwatch.catalogue.ProfileErrors;
 import io.quorumwatch.catalogue.ProfileNode;
-import io.quorumwatch.catalogue.Question;
-import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.RestartPolicyParser;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.profile.ConfigVocabulary.PageTerms;
 import io.quorumwatch.config.profile.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.profile.ConfigVocabulary.ProfileTerms;
 import io.quorumwatch.incident.diagnosis.Diagnoses;
+import io.quorumwatch.incident.diagnosis.Headlines;
+import io.quorumwatch.incident.diagnosis.Measurements;
 import io.quorumwatch.source.scrape.json.JsonRequest;
 import io.quorumwatch.source.scrape.reader.PageFormat;
 import io.quorumwatch.source.scrape.reader.RequestPlan;
@@ -20,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -32,51 +38,82 @@ public final class ProfileFile {
 
     private ProfileFile() {}
 
-    /**
-     * Builds a profile from its files, base first.
-     *
-     * @throws ProfileNode.Invalid if a file is invalid
-     */
-    public static Profile profile(List<ProfileLayer> chain) {
-        Layers layers = new Layers(chain);
+    /** Builds a profile from its files, base first; empty if {@code errors} has any afterwards. */
+    public static Optional<Profile> profile(List<ProfileLayer> chain, ProfileErrors errors) {
+        Layers layers = new Layers(chain.stream().flatMap(ProfileLayer::files).toList(), errors);
+        return errors.attempt(() -> parse(chain, layers)).flatMap(profile -> profile);
+    }
+
+    /** Throws an error after which nothing else can be checked, such as one in {@code roles}. */
+    private static Optional<Profile> parse(List<ProfileLayer> chain, Layers layers) {
+        ProfileErrors errors = layers.errors();
         Roles roles = Roles.read(layers.last("roles"));
-        ProfileNode pages = layers.last("pages");
-        pages.allowOnly("format", "path", "patience");
-        ProfileNode deriver = layers.last("deriver");
-        Catalogue catalogue = new CatalogueParser(layers, roles.all(), roles.inGroup()).parse();
-        Diagnoses.validate(catalogue);
-        List<Chart> unusedCharts = Chart.of(catalogue);
-        List<Question> unusedQuestions = Question.of(catalogue);
-        RecoveryBook unusedPlans = RecoveryBook.of(catalogue);
-        RestartPolicy unusedPolicy = RestartPolicy.of(catalogue);
-        catalogue.runbook().forEach(file -> RestartPolicy.validateRoles(file, roles.all()));
         RequestParser requests = new RequestParser(layers);
         Sources sources = new Sources(layers, requests);
-        PageFormat format = pages.get("format").oneOf(List.of(PageFormat.values()), PageFormat.EXPOSITION);
-        String path = defaultPath(pages, format, requests.requests());
-        return new Profile(
-                layers.top().name(),
-                terms(layers, roles, pages, path),
+        Map<Signal, List<Source>> signals = sources.builtIn("signals");
+        Map<Signal, List<Source>> groupSignals = sources.builtIn("group-signals");
+        LinkRule links = layers.last("links", Sources::links).orElse(null);
+        IdentityRule identity = sources.identity();
+        RestartRule restart = errors.attempt(sources::restart).orElse(RestartRule.BY_ABSENCE_ALONE);
+        List<NamedSignal> named = sources.named();
+        List<PeerTable> peers = PeersParser.parse(layers, requests);
+        SetupChecks setup = SetupChecks.parse(layers, requests);
+        Map<String, IdentityRule> attributes = sources.attributes();
+        CheckBlindSpots.Declared checks = ChecksParser.parse(layers);
+        LogRules logs = LogRules.read(layers);
+        String deriver = layers.last("deriver", node -> node.get("name").text()).orElse(null);
+        Map<String, Long> settings =
+                layers.last("deriver", ProfileFile::settings).orElse(Map.of());
+        Endpoint endpoint = errors.attempt(() -> Endpoint.read(layers.last("pages"), requests))
+                .orElse(Endpoint.DEFAULT);
+        ProfileTerms terms = terms(layers, roles, endpoint.terms());
+        Catalogue.Traits traits = TraitsParser.parse(layers, sources.families(), roles.all(), roles.inGroup());
+        Catalogue conditions = new CatalogueParser(layers, traits, roles.all(), roles.inGroup()).parse(chain);
+        Catalogue catalogue = conditions.withSections(List.of(
+                checks,
+                Runbook.parse(layers, conditions),
+                new Headlines(layers),
+                new Measurements(layers),
+                new Diagnoses(layers),
+                new RestartPolicyParser(layers, conditions).parse(roles.all()),
+                Declarations.parse(layers, conditions),
+                RecoveryBook.parse(layers, conditions)));
+        if (!errors.problems().isEmpty()) {
+            return Optional.empty();
+        }
+        RequestPlan plan = new RequestPlan(requests.requests(), endpoint.terms().path(), checks.checks());
+        return Optional.of(new Profile(
+                chain.get(chain.size() - 1).name(),
+                terms,
                 roles.voters(),
                 roles.inGroup(),
-                sources.builtIn("signals"),
-                sources.builtIn("group-signals"),
-                Sources.links(layers.last("links")),
-                sources.identity(layers.last("identity")),
-                sources.restart(),
+                signals,
+                groupSignals,
+                links,
+                identity,
+                restart,
                 catalogue.thresholds(),
-                LogRules.read(layers),
-                deriver.isAbsent() ? null : deriver.get("name").text(),
-                settings(deriver),
-                format,
-                sources.named(),
-                // Last, because parsing the other sections collects the JSON sources.
-                new JsonSources(
-                        new RequestPlan(requests.requests(), path, ChecksParser.parse(layers)),
-                        requests.sources(),
-                        PeersParser.parse(layers.last("peers"), requests),
-                        SetupChecks.parse(layers, requests),
-                        sources.attributes()));
+                logs,
+                deriver,
+                settings,
+                endpoint.format(),
+                named,
+                new JsonSources(plan, requests.sources(), peers, setup, attributes)));
+    }
+
+    /** The section {@code pages}. */
+    private record Endpoint(PageFormat format, PageTerms terms) {
+
+        static final Endpoint DEFAULT = new Endpoint(PageFormat.EXPOSITION, PageTerms.METRICS);
+
+        static Endpoint read(ProfileNode pages, RequestParser requests) {
+            pages.allowOnly("format", "path", "patience");
+            PageFormat format = pages.get("format").oneOf(List.of(PageFormat.values()), DEFAULT.format);
+            Duration patience = pages.has("patience") ? interval(pages.get("patience")) : DEFAULT.terms.patience();
+            String path =
+                    requests.isComplete() ? defaultPath(pages, format, requests.requests()) : DEFAULT.terms.path();
+            return new Endpoint(format, new PageTerms(path, patience));
+        }
     }
 
     /** The path of a member's URL unless it is configured. */
@@ -105,7 +142,7 @@ public final class ProfileFile {
                 return new Roles(only, DEFAULT_ROLE, only, only);
             }
             node.allowOnly("all", "default", "voters", "in-group", "auxiliary");
-            node.get("all").nonEmpty().items().forEach(role -> Layers.checkName(role.text(), role));
+            node.get("all").nonEmpty().items().forEach(role -> role.checkName(role.text()));
             Set<String> all = Set.copyOf(node.get("all").texts());
             var unused = roles(node.get("auxiliary"), all);
             return new Roles(
@@ -120,12 +157,12 @@ public final class ProfileFile {
         return list.items().stream().map(role -> role.oneOf(allowed, "role")).collect(Collectors.toSet());
     }
 
-    private static ProfileTerms terms(Layers layers, Roles roles, ProfileNode pages, String path) {
+    private static ProfileTerms terms(Layers layers, Roles roles, PageTerms endpoint) {
         Map<String, ParameterType> parameters = new HashMap<>();
         Map<String, Object> defaults = new HashMap<>();
         Map<String, Duration> maxDurations = new HashMap<>();
-        layers.merged("parameters").forEach((name, parameter) -> {
-            Layers.checkName(name, parameter);
+        layers.errors().forEach(layers.merged("parameters"), (name, parameter) -> {
+            parameter.checkName(name);
             parameter.allowOnly("type", "default", "max");
             ParameterType type = parameter.get("type").oneOf(TYPES);
             parameters.put(name, type);
@@ -139,11 +176,10 @@ public final class ProfileFile {
                 defaults.put(name, defaultValue(type, parameter.get("default")));
             }
         });
-        PageTerms endpoint = new PageTerms(path, interval(pages.get("patience"), PageTerms.METRICS.patience()));
         return new ProfileTerms(
                 roles.all(),
                 roles.byDefault(),
-                interval(layers.last("poll-every"), Declarations.DEFAULT_INTERVAL),
+                layers.last("poll-every", ProfileFile::interval).orElse(Declarations.DEFAULT_INTERVAL),
                 parameters,
                 defaults,
                 endpoint,
@@ -169,8 +205,8 @@ public final class ProfileFile {
         return path;
     }
 
-    private static Duration interval(ProfileNode node, Duration otherwise) {
-        Duration interval = node.isAbsent() ? otherwise : node.duration();
+    private static Duration interval(ProfileNode node) {
+        Duration interval = node.duration();
         if (interval.toMillis() < 100 || interval.compareTo(Duration.ofHours(1)) > 0) {
             throw node.invalid("a duration from 100ms to 1h");
         }

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.catalogue.ProfileErrors;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,53 +22,61 @@ public record ProfileLayer(
         @Nullable ProfileNode included,
         @Nullable ProfileNode recovery) {
 
+    private static final String[] KEYS = {
+        "name",
+        "extends",
+        "roles",
+        "poll-every",
+        "pages",
+        "requests",
+        "peers",
+        "topology",
+        "service",
+        "checks",
+        "version",
+        "setup-hints",
+        "parameters",
+        "deriver",
+        "signals",
+        "group-signals",
+        "links",
+        "identity",
+        "attributes",
+        "recovery",
+        "restart",
+        "logs",
+        "log-fields",
+        "fatal-errors",
+        "verbose-logs",
+        "capabilities",
+        "terminology",
+        "charts",
+        "questions",
+        "conditions",
+        "limits",
+        "rules",
+        "java-rules",
+        "causes",
+        "remedies",
+        "diagnoses",
+        "headlines",
+        "measurements",
+        "symptoms",
+        "restarts",
+        "restart-advice"
+    };
+
     public ProfileLayer {
-        root.allowOnly(
-                "name",
-                "extends",
-                "roles",
-                "poll-every",
-                "pages",
-                "requests",
-                "peers",
-                "topology",
-                "service",
-                "checks",
-                "version",
-                "setup-hints",
-                "parameters",
-                "deriver",
-                "signals",
-                "group-signals",
-                "links",
-                "identity",
-                "attributes",
-                "recovery",
-                "restart",
-                "logs",
-                "log-fields",
-                "fatal-errors",
-                "verbose-logs",
-                "capabilities",
-                "terminology",
-                "charts",
-                "questions",
-                "conditions",
-                "limits",
-                "rules",
-                "java-rules",
-                "causes",
-                "remedies",
-                "diagnoses",
-                "headlines",
-                "measurements",
-                "symptoms",
-                "restarts",
-                "restart-advice");
+        root.allowOnly(KEYS);
     }
 
     public ProfileLayer(String name, ProfileNode root, @Nullable ProfileNode included) {
         this(name, root, included, null);
+    }
+
+    /** Reports the unknown keys of a file, and returns it without them. */
+    public static ProfileNode checkKeys(ProfileNode root, ProfileErrors errors) {
+        return errors.allowOnly(root, KEYS);
     }
 
     /** A file with its runbook sections inline. */
@@ -75,9 +84,9 @@ public record ProfileLayer(
         this(name, root, null);
     }
 
-    /** The files that can have runbook sections: this one, then the separate ones. */
-    List<ProfileNode> runbook() {
-        return Stream.of(root, included, recovery).filter(Objects::nonNull).toList();
+    /** This file, then the separate ones. */
+    Stream<ProfileNode> files() {
+        return Stream.of(root, included, recovery).filter(Objects::nonNull);
     }
 
     /** Returns the files that this one extends, base first, followed by this one. {@code resolve} looks up an {@code extends} value. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.source.scrape.json.JsonRequest;
 import io.quorumwatch.source.scrape.json.JsonResponse;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,16 +24,20 @@ final class RequestParser {
     private static final List<JsonField.Test> COMPARISONS =
             List.of(JsonField.Test.EQUALS, JsonField.Test.NOT_EQUALS, JsonField.Test.ABOVE, JsonField.Test.BELOW);
 
+    /** Includes those of invalid requests, so that the entries that refer to them are still checked. */
+    private final Set<String> names;
+
     private final Map<String, JsonRequest> requests = new LinkedHashMap<>();
     private final Map<String, JsonSource> sources = new LinkedHashMap<>();
 
     RequestParser(Layers layers) {
         Map<String, ProfileNode> nodes = layers.merged("requests");
+        names = nodes.keySet();
         List<String> inEveryScrape = nodes.entrySet().stream()
-                .filter(entry -> !entry.getValue().has("every"))
+                .filter(entry -> !entry.getValue().isMap() || !entry.getValue().has("every"))
                 .map(Map.Entry::getKey)
                 .toList();
-        nodes.forEach((name, node) -> {
+        layers.errors().forEach(nodes, (name, node) -> {
             if (requests.size() == MAX_REQUESTS) {
                 throw node.invalid("too many requests", "at most " + MAX_REQUESTS);
             }
@@ -45,13 +49,18 @@ final class RequestParser {
         return List.copyOf(requests.values());
     }
 
+    /** Whether every request is valid. */
+    boolean isComplete() {
+        return requests.size() == names.size();
+    }
+
     /** The sources that have been parsed so far. */
     Map<String, JsonSource> sources() {
         return sources;
     }
 
     private static JsonRequest request(String name, ProfileNode node, List<String> inEveryScrape) {
-        Layers.checkName(name, node);
+        node.checkName(name);
         node.allowOnly(
                 "path", "port", "body", "statuses", "every", "once-per-change", "needs-credentials", "keep", "denied");
         boolean needsCredentials = node.get("needs-credentials").flag();
@@ -143,14 +152,13 @@ final class RequestParser {
 
     /** The name of the request that an entry refers to. */
     String requestOf(ProfileNode entry) {
-        return entry.get("request").oneOf(requests.keySet(), "request");
+        return entry.get("request").oneOf(names, "request");
     }
 
     /** How old the value of an entry may be. A background response is replaced within its interval and a deadline as long. */
     Duration maxAge(ProfileNode entry) {
-        Duration every = entry.has("request")
-                ? Objects.requireNonNull(requests.get(requestOf(entry))).every()
-                : null;
+        JsonRequest request = entry.has("request") ? requests.get(requestOf(entry)) : null;
+        Duration every = request == null ? null : request.every();
         return Stream.of("refreshed-every", "expires-after")
                 .filter(entry::has)
                 .map(key -> age(entry.get(key)))
@@ -215,7 +223,7 @@ final class RequestParser {
             throw entry.invalid("both field and query", "one of them");
         }
         if (entry.has("query")) {
-            return JsonSelector.Query.parse(entry.get("query"), requests.keySet());
+            return JsonSelector.Query.parse(entry.get("query"), names);
         }
         return entry.has("field") ? JsonSelector.Pointer.parse(entry.get("field")) : JsonSelector.WHOLE;
     }

@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.RuleValue;
 import io.quorumwatch.catalogue.ThresholdRule;

@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.catalogue.ServiceNeeds;
 import io.quorumwatch.catalogue.ServiceNeeds.Kind;
@@ -17,11 +18,12 @@ final class ServiceParser {
     /** Returns null if no file declares it, or if a later file changes what the declaration rests on. */
     static @Nullable ServiceNeeds parse(Layers layers, Set<String> roles, Set<String> groupRoles) {
         for (int i = layers.files().size() - 1; i >= 0; i--) {
-            ProfileNode file = layers.files().get(i).root();
+            ProfileNode file = layers.files().get(i);
             if (file.has("service")) {
                 boolean hasLeader = layers.merged("signals").containsKey("leads")
                         || layers.merged("group-signals").containsKey("leads");
-                return read(file.get("service"), roles, groupRoles, hasLeader);
+                return layers.last("service", service -> read(service, roles, groupRoles, hasLeader))
+                        .orElse(null);
             }
             if (redefinesService(file)) {
                 return null;

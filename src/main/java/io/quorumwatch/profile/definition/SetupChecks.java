@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import io.quorumwatch.source.exposition.Page;
 import java.util.Arrays;
@@ -54,12 +55,9 @@ public record SetupChecks(@Nullable Version version, List<Hint> hints) {
     public record Hint(int port, @Nullable JsonSource marker, String text) {}
 
     static SetupChecks parse(Layers layers, RequestParser requests) {
-        ProfileNode version = layers.last("version");
         return new SetupChecks(
-                version.isAbsent() ? null : version(version, requests),
-                layers.last("setup-hints").items().stream()
-                        .map(hint -> hint(hint, requests))
-                        .toList());
+                layers.last("version", node -> version(node, requests)).orElse(null),
+                layers.lastItems("setup-hints", node -> hint(node, requests)));
     }
 
     private static Version version(ProfileNode node, RequestParser requests) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.profile.definition;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Layers;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,12 +16,35 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the sections of a profile that map metrics to signals, links, identity and restarts. */
-record Sources(Layers layers, RequestParser requests) {
+final class Sources {
+
+    private static final List<String> SECTIONS = List.of("signals", "group-signals");
+
+    private static final List<String> ATTRIBUTE_KEYS = List.of(
+            "id",
+            "address",
+            "cluster",
+            "awaited-followers",
+            "confirming-followers",
+            "lock-holder",
+            "timeline-forks",
+            "published-position");
+
+    private final Layers layers;
+    private final RequestParser requests;
+
+    /** The sources of each valid entry of both sections. */
+    private final Map<ProfileNode, List<Source>> parsed = new HashMap<>();
+
+    Sources(Layers layers, RequestParser requests) {
+        this.layers = layers;
+        this.requests = requests;
+    }
 
     /** The built-in signals of a section. */
     Map<Signal, List<Source>> builtIn(String section) {
         Map<Signal, List<Source>> signals = new EnumMap<>(Signal.class);
-        layers.merged(section).forEach((name, node) -> {
+        layers.errors().forEach(layers.merged(section), (name, node) -> {
             Signal signal = Signal.named(name);
             if (signal != null) {
                 signals.put(signal, sources(node));
@@ -51,11 +75,11 @@ record Sources(Layers layers, RequestParser requests) {
     /** The other signals of both sections. */
     List<NamedSignal> named() {
         Map<String, NamedSignal> signals = new LinkedHashMap<>();
-        for (ProfileLayer file : layers.files()) {
-            for (String section : List.of("signals", "group-signals")) {
-                file.root().get(section).entries().forEach((name, node) -> {
+        for (ProfileNode file : layers.files()) {
+            for (String section : SECTIONS) {
+                layers.forEach(file.get(section), (name, node) -> {
                     if (Signal.named(name) == null) {
-                        Layers.checkName(name, node);
+                        node.checkName(name);
                         signals.put(name, new NamedSignal(name, sources(node), !section.equals("signals")));
                     }
                 });
@@ -64,10 +88,29 @@ record Sources(Layers layers, RequestParser requests) {
         return List.copyOf(signals.values());
     }
 
-    List<Source> sources(ProfileNode list) {
-        return list.nonEmpty().items().stream()
+    /** The metric families of every signal, once {@link #builtIn} and {@link #named} have parsed them. */
+    Map<String, List<String>> families() {
+        Map<String, List<String>> families = new HashMap<>();
+        for (String section : SECTIONS) {
+            layers.merged(section)
+                    .forEach((signal, list) -> families.put(
+                            signal,
+                            parsed.getOrDefault(list, List.of()).stream()
+                                    .filter(source ->
+                                            source.how() != How.DERIVED && source.how() != How.ZERO_WHEN_PRESENT)
+                                    .flatMap(source -> source.families().stream())
+                                    .distinct()
+                                    .toList()));
+        }
+        return families;
+    }
+
+    private List<Source> sources(ProfileNode list) {
+        List<Source> sources = list.nonEmpty().items().stream()
                 .map(entry -> entry.has("request") ? jsonSource(entry) : source(entry))
                 .toList();
+        parsed.put(list, sources);
+        return sources;
     }
 
     private Source jsonSource(ProfileNode entry) {
@@ -142,10 +185,7 @@ record Sources(Layers layers, RequestParser requests) {
                 requests.maxAge(entry));
     }
 
-    static @Nullable LinkRule links(ProfileNode entry) {
-        if (entry.isAbsent()) {
-            return null;
-        }
+    static LinkRule links(ProfileNode entry) {
         entry.allowOnly("metrics", "labels", "peer", "documented", "heard");
         Map<String, String> labels = new HashMap<>();
         entry.get("labels").entries().forEach((label, value) -> labels.put(label, labelValue(value)));
@@ -175,35 +215,29 @@ record Sources(Layers layers, RequestParser requests) {
     }
 
     @Nullable
-    IdentityRule identity(ProfileNode list) {
-        List<IdentityRule.Place> places = new ArrayList<>();
-        for (ProfileNode entry : list.items()) {
-            if (entry.has("request")) {
-                entry.allowOnly("request", "field", "query");
-                places.add(new IdentityRule.Place(requests.text(entry), JsonSource.ID));
-                continue;
-            }
-            entry.allowOnly("metric", "label");
-            places.add(new IdentityRule.Place(
-                    metric(entry.get("metric")), entry.get("label").text()));
-        }
+    IdentityRule identity() {
+        List<IdentityRule.Place> places = layers.lastItems("identity", this::place);
         return places.isEmpty() ? null : new IdentityRule(places);
     }
 
+    private IdentityRule.Place place(ProfileNode entry) {
+        if (entry.has("request")) {
+            entry.allowOnly("request", "field", "query");
+            return new IdentityRule.Place(requests.text(entry), JsonSource.ID);
+        }
+        entry.allowOnly("metric", "label");
+        return new IdentityRule.Place(
+                metric(entry.get("metric")), entry.get("label").text());
+    }
+
     Map<String, IdentityRule> attributes() {
-        layers.all("attributes")
-                .forEach(section -> section.allowOnly(
-                        "id",
-                        "address",
-                        "cluster",
-                        "awaited-followers",
-                        "confirming-followers",
-                        "lock-holder",
-                        "timeline-forks",
-                        "published-position"));
-        Map<String, IdentityRule> attributes = new HashMap<>();
-        layers.merged("attributes").forEach((name, places) -> attributes.put(name, identity(places.nonEmpty())));
-        return attributes;
+        return layers.merged("attributes", (name, places) -> {
+            if (!ATTRIBUTE_KEYS.contains(name)) {
+                throw places.unknown("key", name, ATTRIBUTE_KEYS);
+            }
+            return new IdentityRule(
+                    places.nonEmpty().items().stream().map(this::place).toList());
+        });
     }
 
     RestartRule restart() {

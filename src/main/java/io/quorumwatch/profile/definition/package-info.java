@@ -7,7 +7,7 @@
  * how pages change; there the profile names a deriver, and {@code io.quorumwatch.profile.mosaik} is one.
  *
  * <p>The files are read strictly: an unknown key, a wrong type or a signal that does not exist stops the start. What is read is
- * immutable, and nothing in here touches a page.
+ * immutable, and holds no YAML. Nothing in here touches a page.
  */
 @NullMarked
 package io.quorumwatch.profile.definition;

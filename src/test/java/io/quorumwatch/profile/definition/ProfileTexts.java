@@ -1,5 +1,6 @@
 package io.quorumwatch.profile.definition;
 
+import io.quorumwatch.catalogue.ProfileErrors;
 import io.quorumwatch.catalogue.ProfileNode;
 import java.util.function.Function;
 
@@ -10,10 +11,10 @@ public final class ProfileTexts {
     /** The function returns the YAML of the profile and of those that it extends. */
     public static Profile read(String name, Function<String, String> text) {
         Function<String, ProfileLayer> load = each -> new ProfileLayer(each, ProfileNode.parse(each, text.apply(each)));
-        try {
-            return ProfileFile.profile(load.apply(name).chain(base -> load.apply(base.text())));
-        } catch (ProfileNode.Invalid e) {
-            throw new InvalidProfileException(e.problem().oneLine());
-        }
+        ProfileErrors errors = new ProfileErrors();
+        return errors.attempt(() -> load.apply(name).chain(base -> load.apply(base.text())))
+                .flatMap(chain -> ProfileFile.profile(chain, errors))
+                .orElseThrow(() ->
+                        new InvalidProfileException(errors.problems().get(0).oneLine()));
     }
 }
