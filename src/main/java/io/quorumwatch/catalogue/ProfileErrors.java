@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -23,6 +24,17 @@ public final class ProfileErrors {
 
     /** The names of the entries that could not be parsed. */
     private final Set<String> failed = new HashSet<>();
+
+    private final Predicate<Invalid> ignored;
+
+    public ProfileErrors() {
+        this(error -> false);
+    }
+
+    /** An entry with an {@code ignored} error is left out of a profile that is otherwise valid. */
+    public ProfileErrors(Predicate<Invalid> ignored) {
+        this.ignored = ignored;
+    }
 
     /** The errors so far, in the order in which they were found. */
     public List<ConfigProblem> problems() {
@@ -72,6 +84,9 @@ public final class ProfileErrors {
     }
 
     private void add(Invalid error) {
+        if (ignored.test(error)) {
+            return;
+        }
         // Only a user's file can make a built-in one invalid, for example by replacing a role that it names.
         if (!problems.isEmpty() && (error.isBuiltIn() || error.names().stream().anyMatch(failed::contains))) {
             return;

@@ -87,8 +87,6 @@ public record RestartPolicy(
         CERTIFICATE_EXPIRED,
         /** The cluster is down without a leader, and the member is proven to have hung for long. Its log must survive a restart. */
         UNRESPONSIVE,
-        /** The cluster has had no leader since about when the member restarted, although all voters respond. Its log must survive a restart. */
-        MISCONFIGURED,
         /** A degraded member that does not lead still claims to be the elector, while a healthy one has that role. */
         STALE_ELECTOR
     }

@@ -126,8 +126,6 @@ public record RestartPolicyParser(Layers layers, Catalogue catalogue) {
                                         Fault.CERTIFICATE_EXPIRED,
                                         "unresponsive",
                                         Fault.UNRESPONSIVE,
-                                        "misconfigured",
-                                        Fault.MISCONFIGURED,
                                         "stale-elector",
                                         Fault.STALE_ELECTOR))
                         : null,

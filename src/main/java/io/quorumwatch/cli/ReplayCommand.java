@@ -75,7 +75,7 @@ final class ReplayCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InvalidConfigException {
         Replay.Sight sight = new Replay.Sight(onlyDocumented, pattern(), !noLogs);
-        Profiles profiles = Profiles.load();
+        Profiles profiles = Profiles.forRecordings();
         ConfigVocabulary vocabulary = Commands.vocabulary(profiles);
         ReplayPrinter printer = new ReplayPrinter(console, format.isJson());
         for (Path directory : directories) {

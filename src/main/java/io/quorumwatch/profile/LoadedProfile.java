@@ -28,8 +28,8 @@ record LoadedProfile(List<UserProfile.File> files, Profile profile) implements U
      *
      * @throws InvalidConfigException with all errors, in the order of files and lines
      */
-    static Map<String, LoadedProfile> parse(List<UserProfile.File> files) throws InvalidConfigException {
-        ProfileErrors errors = new ProfileErrors();
+    static Map<String, LoadedProfile> parse(List<UserProfile.File> files, ProfileErrors errors)
+            throws InvalidConfigException {
         Map<String, ProfileLayer> layers = new LinkedHashMap<>();
         Map<String, UserProfile.File> sources = new HashMap<>();
         for (UserProfile.File file : files) {

@@ -46,21 +46,31 @@ public final class Profiles {
     private final Map<String, LoadedProfile> userProfiles;
     private final SortedSet<String> names = new TreeSet<>(BuiltInProfiles.NAMES);
 
-    private Profiles(Map<String, LoadedProfile> userProfiles) {
+    private final Predicate<ProfileNode.Invalid> ignored;
+
+    private Profiles(Map<String, LoadedProfile> userProfiles, Predicate<ProfileNode.Invalid> ignored) {
+        this.ignored = ignored;
         this.userProfiles = userProfiles;
         names.addAll(userProfiles.keySet());
     }
 
     /** The profiles that the jar contains. */
     public static Profiles load() {
-        return new Profiles(Map.of());
+        return new Profiles(Map.of(), error -> false);
+    }
+
+    /** As {@link #load}, but a file that is added may have a repair or plan with a name that has since been removed, which is left out. */
+    public static Profiles forRecordings() {
+        return new Profiles(Map.of(), RemovedNames::explain);
     }
 
     /** Returns these profiles together with the ones in the files. */
     public Profiles with(List<UserProfile.File> files) throws InvalidConfigException {
         Stream<UserProfile.File> loaded = userProfiles.values().stream().flatMap(profile -> profile.files().stream());
-        return new Profiles(LoadedProfile.parse(
-                Stream.concat(loaded, files.stream()).distinct().toList()));
+        return new Profiles(
+                LoadedProfile.parse(
+                        Stream.concat(loaded, files.stream()).distinct().toList(), new ProfileErrors(ignored)),
+                ignored);
     }
 
     /** The names of the profiles that were loaded from files. */

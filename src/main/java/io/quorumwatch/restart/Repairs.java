@@ -12,11 +12,8 @@ import io.quorumwatch.catalogue.RestartPolicy.Fault;
 import io.quorumwatch.catalogue.RestartPolicy.Repair;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.health.MemberState;
-import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
-import io.quorumwatch.state.Service;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,9 +30,6 @@ record Repairs(
         RestartConditions conditions,
         List<Situation> permitting,
         Instant now) {
-
-    /** A rollout takes the quorum only with a later member than its first. */
-    private static final Duration ROLLOUT = Duration.ofMinutes(10);
 
     Optional<Repair> needed() {
         return RestartPolicy.of(state.plan().catalogue()).repairs().stream()
@@ -95,10 +89,6 @@ record Repairs(
         if (repair.despite().contains(verdict.condition())) {
             return true;
         }
-        if (repair.fault() == Fault.MISCONFIGURED && verdict.state() == VerdictState.UNKNOWN) {
-            // Most conditions cannot be evaluated without a leader.
-            return !conditions.isDataAtRisk(verdict);
-        }
         boolean hiddenByCrash = verdict.state() == VerdictState.UNKNOWN
                 && !quorum.voters().stream().allMatch(ObservedMember::up);
         if (hiddenByCrash && (repair.fault() == Fault.CERTIFICATE_EXPIRED || repair.fault() == Fault.UNRESPONSIVE)) {
@@ -120,24 +110,7 @@ record Repairs(
                 && !now.isBefore(quorum.fitness().targetFailureConfirmedAt());
     }
 
-    /** Only another restart undoes a bad change. A voter that does not respond would explain the outage without one. */
-    private boolean restartedIntoAnOutage() {
-        Service service = state.service(now);
-        Instant startedAt = target.lifecycle().startedAt();
-        Instant downSince = service.since();
-        return service.reason() == Service.Reason.NO_LEADER
-                && startedAt != null
-                && downSince != null
-                && startedAt.isAfter(downSince.minus(ROLLOUT))
-                && !now.isBefore(Instants.later(startedAt, downSince).plus(MemberFitness.LASTING_FAILURE))
-                && state.leaders(now).isEmpty()
-                && quorum.voters().stream().filter(ObservedMember::up).count() >= quorum.votes();
-    }
-
     private boolean needs(Repair repair) {
-        if (repair.fault() == Fault.MISCONFIGURED) {
-            return restartedIntoAnOutage();
-        }
         if (repair.fault() == Fault.STALE_ELECTOR) {
             return isStaleElector();
         }

@@ -23,10 +23,6 @@ record RestartWarnings(
         if (repairs.presentsExpiredCertificate()) {
             warnings.add("Renew the certificates of all members first: the agent cannot see their files.");
         }
-        if (repairs.isNeededFor(RestartPolicy.Fault.MISCONFIGURED)) {
-            warnings.add(
-                    "Restart it only to undo or correct a change, and keep its data. If it is still loading that, let it finish.");
-        }
         if (target.startIdleSince() != null) {
             warnings.add("The agent cannot tell a hung start from a long load of a snapshot, so read the log first.");
         }

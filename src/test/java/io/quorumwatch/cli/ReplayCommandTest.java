@@ -16,6 +16,8 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class ReplayCommandTest {
@@ -66,6 +68,33 @@ class ReplayCommandTest {
                 .contains(" message: Resolved: ", "\n    Next: ", "\n    Reason: page. A condition pages")
                 .doesNotContain("u000A");
         assertThat(CliHarness.ofProgram().run("replay", outage).out()).doesNotContain(" message: ");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            restart-advice: {repair: [{fault: NAME}]}                         | misconfigured
+            recovery: {steps: {restore-source: {for: source, steps: [NAME]}}} | restore-learner
+            recovery: {plans: {replace: {summary: x, steps: [NAME]}}}         | restore-learner-files
+            """)
+    void onlyARecordedProfileMayHaveARemovedName(String section, String name) throws IOException {
+        Ended withoutProfile = replay(look(1_000, "a"), look(2_000, "a"));
+        Path config = recording.resolve("quorumwatch.yaml");
+        Files.writeString(
+                config, "profile-files: [own.yaml]\n" + Files.readString(config).replace("etcd", "own"));
+        Path profile =
+                Files.writeString(recording.resolve("own.yaml"), "extends: etcd\n" + section.replace("NAME", name));
+
+        Ended replayed = CliHarness.ofProgram().run("replay", "--format", "json", recording.toString());
+        assertThat(replayed.code()).isEqualTo(ExitCode.OK);
+        assertThat(replayed.outLines()).isNotEmpty().hasSameSizeAs(withoutProfile.outLines());
+
+        Ended checked = CliHarness.ofProgram().run("check", config.toString());
+        assertThat(checked.code()).isNotEqualTo(ExitCode.OK);
+        assertThat(checked.err()).contains("own.yaml:2", name);
+
+        Files.writeString(profile, "extends: etcd\n" + section.replace("NAME", "never-defined"));
+        assertThat(CliHarness.ofProgram().run("replay", recording.toString()).err())
+                .contains("own.yaml:2", "never-defined");
     }
 
     @Test

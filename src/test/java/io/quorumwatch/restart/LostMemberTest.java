@@ -11,7 +11,6 @@ import io.quorumwatch.health.Reading;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
-import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;
@@ -122,26 +121,6 @@ class LostMemberTest {
 
         assertThat(advice("server-2").safe()).isFalse();
         assertThat(advice("server-2").message()).contains("If you find it hung");
-    }
-
-    @Test
-    void aUsersRepairOfAMisconfiguredMemberNeedsEveryVoterToRespond() {
-        watch(
-                CustomProfiles.cluster(
-                        "{extends: etcd, restart-advice: {repair: [{fault: misconfigured}]}}",
-                        "members: [{name: server-1, metrics: 'http://a:1'}, {name: server-2, metrics: 'http://b:1'}, {name: server-3, metrics: 'http://c:1'}]"));
-        restartTwoIntoAnOutage();
-        run(20, LEADERLESS);
-        assertThat(advice("server-1").safe())
-                .as("while an election may succeed")
-                .isFalse();
-
-        run(20, LEADERLESS);
-        assertThat(advice("server-1").reason()).isEqualTo(Reason.REPAIRS_MEMBER);
-        assertThat(advice("server-3").safe()).as("the member that kept running").isFalse();
-
-        state = state.with(Reading.of("server-3").at(now.plusMillis(1)).failed(ScrapeFailure.TIMEOUT));
-        assertThat(advice("server-1").safe()).as("beside a frozen voter").isFalse();
     }
 
     private void restartTwoIntoAnOutage() {

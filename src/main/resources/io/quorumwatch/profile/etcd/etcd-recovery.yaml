@@ -173,16 +173,13 @@ recovery:
         etcdutl snapshot restore "${BACKUP_DIR:?}/snapshot.db" --data-dir "${DATA_DIR:?}/restored" --name={name}
         --initial-cluster={name}={address} --initial-advertise-peer-urls={address} --initial-cluster-token="recovered-$(date +%s)"
         --bump-revision 1000000000 --mark-compacted
-    restore-files: &restore-files
+    restore-files:
       unless: leader-changes
       text: *restore-text
       run: >-
         etcdutl snapshot restore "${BACKUP_DIR:?}/data/member/snap/db" --skip-hash-check --data-dir "${DATA_DIR:?}/restored" --name={name}
         --initial-cluster={name}={address} --initial-advertise-peer-urls={address} --initial-cluster-token="recovered-$(date +%s)"
         --bump-revision 1000000000 --mark-compacted
-    # Deprecated: no built-in plan restores from a learner, but a custom one may name these steps.
-    restore-learner: {if: [leader-changes, learner], steps: [restore-learner-files]}
-    restore-learner-files: {<<: *restore-files, unless: []}
     restore-backup:
       on: source
       text: *restore-text

@@ -69,15 +69,4 @@ class RecoveryBookTest {
                 .isInstanceOf(InvalidConfigException.class)
                 .hasMessageContaining(error);
     }
-
-    @Test
-    void aCustomPlanMayNameStepsThatOnlyAReleasedPlanHad() throws InvalidConfigException {
-        String profile = "extends: etcd\nrecovery: {steps: {restore-source: {for: source, steps: [restore-learner]}}}";
-
-        assertThat(RecoveryBook.of(
-                                CustomProfiles.with(profile).profile("custom").catalogue())
-                        .plans()
-                        .values())
-                .anyMatch(plan -> plan.steps().toString().contains("--skip-hash-check"));
-    }
 }
