@@ -232,8 +232,12 @@ public final class Catalogue {
         return traits.metrics().getOrDefault(signal, List.of());
     }
 
-    /** The names of the signals that the profile defines. */
-    Set<String> signals() {
+    /**
+     * The names of the signals that the profile defines.
+     *
+     * @hidden
+     */
+    public Set<String> signals() {
         return traits.metrics().keySet();
     }
 

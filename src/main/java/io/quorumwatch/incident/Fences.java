@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Situation;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.state.DroppedVoters;
@@ -22,9 +23,7 @@ import java.util.stream.Stream;
  */
 record Fences(CaseFile file, Instant now) {
 
-    private static final String SPLIT_BRAIN = "split-brain";
     private static final String SHARED_ID = "shared-id";
-    private static final String EMPTY_LEADER = "empty-leader";
     private static final String SERVED_WITHOUT_DATA = "served-without-data";
 
     /** Returns the facts with the present fences, which follow from the previous evaluation. */
@@ -80,38 +79,43 @@ record Fences(CaseFile file, Instant now) {
     private Stream<IncidentFact> ofRivals(Incident previous) {
         boolean diverged = previous.conditions().stream()
                 .anyMatch(each -> each.firing() && each.condition().equals(Condition.HISTORY_DIVERGING.key()));
-        boolean split = Situation.of(previous).stream()
-                .anyMatch(each -> fences(each)
-                        && each.cause().equals(SPLIT_BRAIN)
-                        && each.subjects().isEmpty());
-        boolean sharedId =
-                Situation.of(previous).stream().anyMatch(each -> each.cause().equals(SHARED_ID));
-        if (!split && !sharedId && !(diverged && file.runbook().keepsStopped(SPLIT_BRAIN))) {
+        String cause =
+                Situation.of(previous).stream().anyMatch(each -> each.cause().equals(SHARED_ID))
+                        ? SHARED_ID
+                        : Situation.of(previous).stream()
+                                .filter(each -> fences(each) && each.subjects().isEmpty())
+                                .map(Situation::cause)
+                                .filter(each -> file.runbook().has(each, Behaviour.TWO_LEADERS))
+                                .findFirst()
+                                .orElse(diverged ? file.runbook().fenceWith(Behaviour.TWO_LEADERS) : null);
+        if (cause == null) {
             return Stream.empty();
         }
         return previous.facts().stream()
                 .filter(fact -> fact.kind() == IncidentFact.Kind.LEADING
                         && fact.members().size() > 1)
-                .flatMap(leading -> fence(leading.members(), leading.members(), sharedId ? SHARED_ID : SPLIT_BRAIN));
+                .flatMap(leading -> fence(leading.members(), leading.members(), cause));
     }
 
     /** Members that served without the data could elect a leader again, which would overwrite the member that still has it. */
     private Stream<IncidentFact> ofEmptyMembers(Incident previous) {
-        if (!file.runbook().keepsStopped(EMPTY_LEADER)
-                || previous.facts().stream().noneMatch(fact -> fact.kind() == IncidentFact.Kind.DATA_LOST)) {
+        String cause = file.runbook().fenceWith(Behaviour.LEADS_WITHOUT_DATA);
+        if (cause == null || previous.facts().stream().noneMatch(fact -> fact.kind() == IncidentFact.Kind.DATA_LOST)) {
             return Stream.empty();
         }
         List<String> empty = file.members().stream()
                 .filter(member -> member.history().observed().signals().isTrue(SERVED_WITHOUT_DATA))
                 .map(MemberCase::name)
                 .toList();
-        return fence(empty, List.of(), EMPTY_LEADER);
+        return fence(empty, List.of(), cause);
     }
 
     /** A fenced member that leads again while its rival is stopped is the side that the operator has chosen. */
     private Stream<IncidentFact> ofRejectedSide(IncidentFact fence) {
+        String cause = Objects.requireNonNullElse(
+                fence.detail(), file.runbook().keys(Behaviour.TWO_LEADERS).get(0));
         return file.leaders().containsAll(fence.members())
-                ? fence(fence.peers(), fence.members(), Objects.requireNonNullElse(fence.detail(), SPLIT_BRAIN))
+                ? fence(fence.peers(), fence.members(), cause)
                 : Stream.empty();
     }
 

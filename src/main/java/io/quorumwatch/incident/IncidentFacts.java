@@ -12,6 +12,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.config.discovery.Pod;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -54,9 +55,6 @@ final class IncidentFacts {
     private static final Duration JUST_BEFORE = Duration.ofMinutes(1);
 
     private static final int MAX_PER_KIND = 16;
-
-    /** The condition of a system in which a second leader can have started a cluster of its own, so that being the later one means nothing. */
-    private static final String OWN_CLUSTER = "own-cluster";
 
     private static final String OWN_FOLLOWERS = "own-followers";
 
@@ -446,7 +444,8 @@ final class IncidentFacts {
             return List.of();
         }
         if (leadership.leaders().size() > 1
-                && (state.plan().condition(OWN_CLUSTER) != null
+                && (file.runbook().keys(Behaviour.SEPARATE_CLUSTER).stream()
+                                .anyMatch(key -> state.plan().condition(key) != null)
                         || leadership.leaders().stream().anyMatch(state::leadsUnderSharedId))) {
             return List.of(new IncidentFact(
                     Kind.LEADING, leadership.leaders(), List.of(), leadership.since(), sides(leadership.leaders())));

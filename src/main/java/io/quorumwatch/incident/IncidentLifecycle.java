@@ -70,7 +70,7 @@ public final class IncidentLifecycle {
     private final CaseFile file;
     private final ErrorBarrier barrier;
     private final IncidentConditions conditions;
-    private final StandingChores chores = new StandingChores();
+    private final StandingChores chores;
     private final OutageTracker outage = new OutageTracker();
     private final AgentDelay delay = new AgentDelay();
     private final Waits waits;
@@ -99,6 +99,7 @@ public final class IncidentLifecycle {
         this.barrier = barrier;
         file = new CaseFile(plan);
         conditions = new IncidentConditions(file);
+        chores = new StandingChores(file);
         waits = new Waits(plan.watched(), delay, chores, outage);
         advisor = new IncidentAdvisor(file, barrier);
     }
@@ -302,7 +303,7 @@ public final class IncidentLifecycle {
                 now);
         if (action == Action.RESOLVE && before != null) {
             List<RankedCause> concluded = barrier.call(CAUSE_FINDING, () -> advisor.conclude(now), this::undiagnosed);
-            return resolve(before, StandingChores.ofFault(concluded), Resolution.RECOVERED, now);
+            return resolve(before, chores.ofFault(concluded), Resolution.RECOVERED, now);
         }
         if (action == Action.RESET_HISTORY) {
             timer = new IncidentTimer();

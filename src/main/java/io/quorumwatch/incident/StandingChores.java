@@ -5,8 +5,10 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.config.ClusterOptions.Backup;
 import io.quorumwatch.config.ReceiverConfig;
+import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.verdict.WaitResult;
 import io.quorumwatch.state.verdict.WaitResult.Reason;
@@ -23,13 +25,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class StandingChores implements Wait {
 
+    /** A profile adds its own as {@link Behaviour#CHORE}. */
     private static final Set<String> CHORES = Set.of(
             Backup.CONDITION,
             Backup.UNREADABLE,
             Condition.CERTIFICATE_EXPIRING.key(),
-            "attestation-expiring",
-            "token-expiring",
-            "database-fragmented");
+            Condition.ATTESTATION_EXPIRING.key());
 
     /** People are not notified of a shorter restart, so it needs no resolution. */
     private static final Duration BRIEF = ReceiverConfig.DEFAULT_ABSENCE_GRACE;
@@ -46,6 +47,8 @@ final class StandingChores implements Wait {
         RESOLVE
     }
 
+    private final CaseFile file;
+
     /** Whether chores alone have held the incident open. */
     private boolean standing;
 
@@ -54,13 +57,20 @@ final class StandingChores implements Wait {
     private Instant historySince = Instant.MIN;
     private @Nullable Instant resolvedAt;
 
+    StandingChores(CaseFile file) {
+        this.file = file;
+    }
+
+    private boolean isChore(String key) {
+        return CHORES.contains(key) || file.runbook().has(key, Behaviour.CHORE);
+    }
+
     /** Follows the incident's conditions. {@code settled} says whether the cluster is ready and no further symptom is expected. */
     Action update(List<IncidentCondition> conditions, BooleanSupplier settled, Instant now) {
         List<IncidentCondition> firing =
                 conditions.stream().filter(IncidentCondition::firing).toList();
-        List<IncidentCondition> faults = firing.stream()
-                .filter(each -> !CHORES.contains(each.condition()))
-                .toList();
+        List<IncidentCondition> faults =
+                firing.stream().filter(each -> !isChore(each.condition())).toList();
         if (firing.isEmpty()) {
             standing = false;
             faultSince = null;
@@ -122,23 +132,22 @@ final class StandingChores implements Wait {
                 : null;
     }
 
-    private static boolean mayWait(Verdict verdict) {
-        return CHORES.contains(verdict.condition()) && !verdict.severity().pages();
+    private boolean mayWait(Verdict verdict) {
+        return isChore(verdict.condition()) && !verdict.severity().pages();
     }
 
     /** Dates the chores so that durations do not reach back to an earlier fault. */
     List<Verdict> timed(List<Verdict> active) {
         return active.stream()
-                .map(each -> CHORES.contains(each.condition())
-                        ? each.withSince(Instants.later(each.since(), historySince))
-                        : each)
+                .map(each ->
+                        isChore(each.condition()) ? each.withSince(Instants.later(each.since(), historySince)) : each)
                 .toList();
     }
 
     /** The causes that have ended with the fault; never empty. */
-    static List<RankedCause> ofFault(List<RankedCause> causes) {
+    List<RankedCause> ofFault(List<RankedCause> causes) {
         List<RankedCause> ended =
-                causes.stream().filter(cause -> !CHORES.contains(cause.cause())).toList();
+                causes.stream().filter(cause -> !isChore(cause.cause())).toList();
         return ended.isEmpty()
                 ? List.of(new RankedCause(
                         RankedCause.UNKNOWN, Likelihood.POSSIBLE, List.of(), List.of(), List.of(), List.of(), ""))

@@ -5,10 +5,13 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.IncidentFact;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.state.member.Serving;
 import java.util.HashSet;
@@ -24,18 +27,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class RoutineWork {
 
-    /** Vault without auto-unseal starts like this. */
-    private static final String SEALED = "node-sealed";
-
     /** Causes that say no more than that a member is away. Any other proven cause, such as a failed image pull, needs a person. */
-    private static final Set<String> ABSENCES = Set.of(
-            Cause.MEMBER_STOPPED,
-            Cause.MEMBER_FROZEN,
-            Cause.MEMBER_RESTARTED,
-            Cause.PLANNED_WORK,
-            SEALED,
-            "member-starting",
-            "member-stopping");
+    private static final Set<String> ABSENCES =
+            Set.of(Cause.MEMBER_STOPPED, Cause.MEMBER_FROZEN, Cause.MEMBER_RESTARTED, Cause.PLANNED_WORK);
 
     private static final Set<String> CONSEQUENCES = Stream.of(
                     Condition.MEMBER_DOWN,
@@ -49,6 +43,10 @@ final class RoutineWork {
     private final Incident content;
     private final RecentAbsences.Notable notable;
     private final ConditionLookup lookup;
+    private final Runbook runbook;
+
+    /** {@link #ABSENCES} and those of the profile. */
+    private final Set<String> absences = new HashSet<>(ABSENCES);
 
     /** A rollout takes one member at a time, apart from those with an auxiliary role. */
     private final boolean severalDown;
@@ -68,6 +66,9 @@ final class RoutineWork {
         this.content = content;
         notable = context.absences();
         lookup = context.conditions();
+        WatchPlan plan = lookup.plan();
+        runbook = Runbook.of(plan == null ? Catalogue.DEFAULT : plan.catalogue());
+        absences.addAll(runbook.keys(Behaviour.ABSENCE));
         long down = incident.conditions().stream()
                 .filter(each ->
                         each.condition().equals(Condition.MEMBER_DOWN.key()) && each.firing() && !each.recovering())
@@ -96,7 +97,8 @@ final class RoutineWork {
                 .filter(fact -> fact.kind() == IncidentFact.Kind.RESTARTED)
                 .flatMap(fact -> fact.members().stream())
                 .filter(member -> incident.conditions().stream()
-                        .anyMatch(each -> each.condition().equals(SEALED) && member.equals(each.subject())))
+                        .anyMatch(each -> runbook.has(each.condition(), Behaviour.FOLLOWS_START)
+                                && member.equals(each.subject())))
                 .forEach(affected::add);
         for (IncidentCondition each : incident.conditions()) {
             String member = each.subject();
@@ -118,7 +120,7 @@ final class RoutineWork {
         }
         Set<String> routine = new HashSet<>();
         Set<String> other = new HashSet<>();
-        ABSENCES.forEach(cause -> routine.add(Statement.CAUSE.key(cause)));
+        absences.forEach(cause -> routine.add(Statement.CAUSE.key(cause)));
         Set<String> severities = made.stream()
                 .filter(key -> Statement.kindOf(key) == Statement.SEVERITY)
                 .collect(Collectors.toSet());
@@ -160,7 +162,7 @@ final class RoutineWork {
         String member = condition.subject();
         boolean listed = countsPatching(condition)
                 || CONSEQUENCES.contains(condition.condition())
-                || condition.condition().equals(SEALED)
+                || runbook.has(condition.condition(), Behaviour.FOLLOWS_START)
                 || lookup.mayFollowFromStop(condition);
         if (!listed
                 || severalDown
@@ -207,9 +209,9 @@ final class RoutineWork {
         return plan != null && LongerWaits.hidesAbsences(plan);
     }
 
-    private static boolean needsPerson(Situation situation, IncidentCondition condition) {
+    private boolean needsPerson(Situation situation, IncidentCondition condition) {
         return situation.proven()
-                && !ABSENCES.contains(situation.cause())
+                && !absences.contains(situation.cause())
                 && !situation.cause().equals(condition.condition());
     }
 

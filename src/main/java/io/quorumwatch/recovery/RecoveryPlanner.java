@@ -3,9 +3,11 @@ package io.quorumwatch.recovery;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Plan;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.recovery.RecoveryAdvice.Refusal;
 import io.quorumwatch.recovery.Survey.Member;
@@ -23,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the plan for a cluster's losses, and the survivor that it continues from. */
 public final class RecoveryPlanner {
 
-    private static final String DCS_UNREACHABLE = "dcs-unreachable";
     private static final String UNPROVEN = "Quorumwatch cannot prove that its commands are safe here, so it gives none."
             + " Copy all the files of every survivor before you change anything, and then follow the link.";
 
@@ -92,9 +93,10 @@ public final class RecoveryPlanner {
             return noPlan(cluster);
         }
         boolean led = isLed();
+        Runbook runbook = Runbook.of(cluster.state().plan().catalogue());
         boolean dcsUnreachable = cluster.table()
                 .verdicts()
-                .anyMatch(verdict -> verdict.condition().equals(DCS_UNREACHABLE)
+                .anyMatch(verdict -> runbook.has(verdict.condition(), Behaviour.DCS_LOST)
                         && verdict.state() != VerdictState.OK
                         && verdict.state() != VerdictState.UNKNOWN
                         && survey.survivors().stream()

@@ -4,6 +4,8 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.runbook.Behaviour;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
@@ -17,14 +19,12 @@ import java.util.function.Predicate;
  *
  * <p>On interop, a scan is behind after half of {@code messages-unread-seconds}, or 30 s if that is longer. If the agent saw a node stop, its scan
  * is also behind while it trails by more than the time since the node's return. Another node is no stand-in either if its head is over
- * {@code head-age-seconds} older, or if it has {@code blocks-unchecked} and the target has none.
+ * {@code head-age-seconds} older, or if it has {@link Behaviour#UNCHECKED_DATA} and the target has none.
  */
 record StandIns(ClusterState state, ObservedMember target, Instant now) {
 
     /** Longer than a scan of messages trails a healthy node. */
     private static final double MIN_UNREAD_SECONDS = 30;
-
-    private static final String UNCHECKED = "blocks-unchecked";
 
     /** A member whose shard is unknown may belong to the target's. */
     List<ObservedMember> all() {
@@ -65,8 +65,11 @@ record StandIns(ClusterState state, ObservedMember target, Instant now) {
 
     /** Those that serve, if none is current and has had all blocks checked, as the target has; otherwise none. */
     List<ObservedMember> withUncheckedBlocks() {
+        List<String> unchecked = Runbook.of(state.plan().catalogue()).keys(Behaviour.UNCHECKED_DATA);
         return ifAll(member -> hasOldHead(member)
-                || (member.signals().get(UNCHECKED) > 0 && target.signals().get(UNCHECKED) == 0));
+                || unchecked.stream()
+                        .anyMatch(signal -> member.signals().get(signal) > 0
+                                && target.signals().get(signal) == 0));
     }
 
     private boolean hasOldHead(ObservedMember member) {

@@ -32,9 +32,18 @@ final class LifecycleDriver {
     final List<Incident> changes = new ArrayList<>();
     Instant now = Case.START;
     private final Map<String, Verdict> verdicts = new TreeMap<>();
-    private WatchPlan plan = plan("acme");
-    private IncidentLifecycle lifecycle = new IncidentLifecycle(plan);
+    private WatchPlan plan;
+    private IncidentLifecycle lifecycle;
     private Readiness readiness = Readiness.READY;
+
+    LifecycleDriver() {
+        this(plan("acme"));
+    }
+
+    LifecycleDriver(WatchPlan plan) {
+        this.plan = plan;
+        lifecycle = new IncidentLifecycle(plan);
+    }
 
     static WatchPlan plan(String name) {
         return WatchPlan.of(TestClusters.of(name, "zipnet", Map.of(), "m1", "m2", "m3"), Set.of("committee"), Map.of());

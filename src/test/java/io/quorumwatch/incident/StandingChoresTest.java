@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.CustomProfiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,28 @@ class StandingChoresTest {
         cluster.run(60);
         assertThat(cluster.firing()).containsExactly(CHORE);
         assertThat(cluster.last().id()).isNotEqualTo(resolved.id());
+    }
+
+    @Test
+    void aUsersRuleIsAChoreIfItsProfileSaysSo() {
+        String rule = "extends: zipnet\nrules: {audit-due: {value: leads, above: 1}}\n";
+
+        assertThat(resolvesBesideTheRule(rule)).isFalse();
+        assertThat(resolvesBesideTheRule(rule + "behaviours: {chore: [audit-due]}"))
+                .isTrue();
+    }
+
+    private static boolean resolvesBesideTheRule(String profile) {
+        ClusterConfig config = CustomProfiles.cluster(profile, "members: [{name: m1, metrics: 'http://a:1'}]");
+        LifecycleDriver own =
+                new LifecycleDriver(Profiles.load().profile(config).plan(config));
+        own.set("audit-due", VerdictState.FIRING);
+        own.run(600);
+        own.set(LifecycleDriver.PAGE, VerdictState.FIRING);
+        own.run(50);
+        own.set(LifecycleDriver.PAGE, VerdictState.OK);
+        own.run(5);
+        return own.last().resolved();
     }
 
     @Test

@@ -12,8 +12,6 @@ public final class Cause {
     public static final String CREDENTIALS_REJECTED = "credentials-rejected";
     public static final String CLIENT_CERTIFICATE_REQUIRED = "client-certificate-required";
     public static final String SCRAPES_RATE_LIMITED = "scrapes-rate-limited";
-    /** Reported only if the profile declares it. */
-    public static final String METRICS_DISABLED = "metrics-disabled";
 
     public static final String WRONG_SCHEME = "wrong-scheme";
     public static final String WRONG_ADDRESS = "wrong-address";
@@ -29,7 +27,6 @@ public final class Cause {
     public static final String LINK_ONE_WAY = "link-one-way";
     public static final String LINK_FLAPPING = "link-flapping";
     public static final String NETWORK_SLOW = "network-slow";
-    public static final String ENTRIES_NOT_ARRIVING = "entries-not-arriving";
     public static final String MEMBER_NOT_REJOINED = "member-not-rejoined";
     public static final String LEADER_INTERRUPTED = "leader-interrupted";
     public static final String DISK_STALLED = "disk-stalled";

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +45,7 @@ public final class Runbook {
     private final Map<String, Set<String>> sharedSymptoms;
     private final SortedMap<String, List<Remedy>> remedies;
     private final Set<String> customRemedies;
+    private final Map<Behaviour, List<String>> behaviours;
 
     /** The text between the placeholders of each destructive remedy. */
     private final List<List<String>> destructiveLiterals;
@@ -52,7 +54,9 @@ public final class Runbook {
             List<CauseSpec> causes,
             Map<String, Set<String>> sharedSymptoms,
             Map<String, List<Remedy>> remedies,
-            Set<String> customRemedies) {
+            Set<String> customRemedies,
+            Map<Behaviour, List<String>> behaviours) {
+        this.behaviours = Map.copyOf(behaviours);
         this.customRemedies = Set.copyOf(customRemedies);
         this.causes = List.copyOf(causes);
         this.sharedSymptoms = Map.copyOf(sharedSymptoms);
@@ -100,7 +104,7 @@ public final class Runbook {
                 allCauses.compute(condition.key(), (key, declared) -> CauseSpec.ofRule(rule, declared));
             }
         }
-        return new Runbook(List.copyOf(allCauses.values()), sharedSymptoms, allRemedies, customRemedies);
+        return new Runbook(List.copyOf(allCauses.values()), sharedSymptoms, allRemedies, customRemedies, behaviours);
     }
 
     /** Whether every profile has the cause, unlike one that a profile or a user declares. */
@@ -116,6 +120,32 @@ public final class Runbook {
     public @Nullable CauseSpec cause(String key) {
         Integer position = positions.get(key);
         return position == null ? null : causes.get(position);
+    }
+
+    /** The names that have the behaviour, inherited ones first. The profile need not define all of them. */
+    public List<String> keys(Behaviour behaviour) {
+        return behaviours.getOrDefault(behaviour, List.of());
+    }
+
+    public boolean has(String key, Behaviour behaviour) {
+        return keys(behaviour).contains(key);
+    }
+
+    /** The last cause with the behaviour that the profile defines; null if it defines none. */
+    public @Nullable String causeWith(Behaviour behaviour) {
+        return last(behaviour, positions::containsKey);
+    }
+
+    /** The last cause with the behaviour that {@linkplain #keepsStopped keeps a member stopped}; null if none does. */
+    public @Nullable String fenceWith(Behaviour behaviour) {
+        return last(behaviour, this::keepsStopped);
+    }
+
+    private @Nullable String last(Behaviour behaviour, Predicate<String> test) {
+        return keys(behaviour).stream()
+                .filter(test)
+                .reduce((inherited, own) -> own)
+                .orElse(null);
     }
 
     /** The position of a cause in the tie order; an undeclared one comes last. */

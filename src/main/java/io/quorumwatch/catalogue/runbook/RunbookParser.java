@@ -13,6 +13,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Merges the generic runbook, the rules of a profile and its runbook sections, base profile first. */
 final class RunbookParser {
@@ -86,7 +88,32 @@ final class RunbookParser {
         groups.forEach((group, members) ->
                 members.forEach(condition -> shared.computeIfAbsent(condition, key -> new HashSet<>())
                         .addAll(groupRoles.getOrDefault(group, Set.of()))));
-        return new Runbook(order.stream().map(causes::get).toList(), shared, remedies, customRemedies);
+        return new Runbook(
+                order.stream().map(causes::get).toList(), shared, remedies, customRemedies, behaviours(layers));
+    }
+
+    private Map<Behaviour, List<String>> behaviours(Layers layers) {
+        Layers section = layers.section(
+                "behaviours", Stream.of(Behaviour.values()).map(Behaviour::word).toArray(String[]::new));
+        Map<Behaviour, List<String>> keys = new EnumMap<>(Behaviour.class);
+        for (Behaviour behaviour : Behaviour.values()) {
+            // The shared list also has names that this profile does not define.
+            keys.put(
+                    behaviour,
+                    section.allItems(
+                            behaviour.word(), item -> item.isBuiltIn() ? item.text() : key(item, behaviour.target())));
+        }
+        return keys;
+    }
+
+    private String key(ProfileNode item, Behaviour.Target target) {
+        return switch (target) {
+            case CONDITION -> item.oneOf(conditions, "condition");
+            case CAUSE -> item.oneOf(order, "cause");
+            case FINDING ->
+                item.oneOf(Stream.concat(conditions.stream(), order.stream()).toList(), "cause or condition");
+            case SIGNAL -> item.oneOf(catalogue.signals(), "signal");
+        };
     }
 
     static ProfileNode resource(String name) {

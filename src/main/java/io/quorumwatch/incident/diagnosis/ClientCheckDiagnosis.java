@@ -4,6 +4,7 @@ import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -17,12 +18,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What client checks show and scrapes do not: a leader that rejects requests, or a member that only the agent's scrapes cannot reach. */
 final class ClientCheckDiagnosis implements Diagnosis {
 
     static final String FAILING = "client-requests-failing";
-    private static final String STORAGE = "storage-failing";
     private static final String CLOSED = "monitoring-port-closed";
 
     /** Errors in which the server names the cause itself, whether or not it leads. */
@@ -47,14 +48,13 @@ final class ClientCheckDiagnosis implements Diagnosis {
                         new Hypothesis(CLOSED, member.name(), proof, proof, List.of(), () -> Step.of(CLOSED, member))
                                 .provenIf(file.state().topology() != Topology.EXTERNAL));
             }
-            if (ProcessFacts.respondsWithServerError(member)
-                    && file.state().topology() == Topology.EXTERNAL
-                    && file.runbook().cause(STORAGE) != null) {
+            String storage = storageError(file);
+            if (ProcessFacts.respondsWithServerError(member) && storage != null) {
                 hypotheses.add(Hypothesis.likely(
-                        STORAGE,
+                        storage,
                         member.name(),
                         List.of(ProcessFacts.answersUnusably(member)),
-                        () -> Step.of(STORAGE, member)));
+                        () -> Step.of(storage, member)));
             }
             for (ClientCheck check : member.history().observed().outageChecks()) {
                 String named = check.fault() == null ? null : NAMED_CAUSES.get(check.fault());
@@ -114,14 +114,18 @@ final class ClientCheckDiagnosis implements Diagnosis {
                 : check.fault() == null ? "" : check.fault().word();
         // A runbook has these causes only if nothing else in its system gives the same result.
         String specific = check.fault() == Fault.NO_SPACE
-                ? "disk-full"
-                : CheckFailure.timedOut(check) && file.state().topology() == Topology.EXTERNAL ? STORAGE : FAILING;
-        String cause = file.runbook().cause(specific) == null ? FAILING : specific;
+                ? file.runbook().causeWith(Behaviour.NO_SPACE)
+                : CheckFailure.timedOut(check) ? storageError(file) : null;
+        String cause = specific == null ? FAILING : specific;
         return Hypothesis.likely(
                         cause,
                         leader.name(),
                         List.of(Fact.observed(() -> error)),
                         () -> Step.of(cause, leader).with("error", error).with("fault", fault))
                 .provenIf(check.fault() != null && CONCLUSIVE.contains(check.fault()));
+    }
+
+    private static @Nullable String storageError(CaseFile file) {
+        return file.state().topology() == Topology.EXTERNAL ? file.runbook().causeWith(Behaviour.STORAGE_ERROR) : null;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
@@ -12,15 +13,14 @@ import java.util.List;
 /** The watched cluster that elects this one's leader is down. The members themselves show that late, or as other faults. */
 record DcsDiagnosis(DcsHealth health) implements Diagnosis {
 
-    private static final String CAUSE = "dcs-down";
-
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
         String dcs = DcsHealth.nameIn(file.plan());
-        if (dcs == null || file.runbook().cause(CAUSE) == null || !health.isDown(dcs)) {
+        String cause = file.runbook().causeWith(Behaviour.DCS_OUTAGE);
+        if (dcs == null || cause == null || !health.isDown(dcs)) {
             return List.of();
         }
         Fact down = Fact.observed(() -> "the agent also watches the DCS " + dcs + ", which does not serve");
-        return List.of(Hypothesis.proven(CAUSE, null, List.of(down), () -> Step.of(CAUSE)));
+        return List.of(Hypothesis.proven(cause, null, List.of(down), () -> Step.of(cause)));
     }
 }

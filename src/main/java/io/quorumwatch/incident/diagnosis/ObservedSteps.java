@@ -7,6 +7,7 @@ import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.catalogue.LinkSource;
 import io.quorumwatch.catalogue.runbook.ActionSpec;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -39,8 +40,6 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
             Cause.MEMBER_NOT_REJOINED,
             ClientCheckDiagnosis.FAILING,
             Cause.WRONG_SCHEME,
-            "dcs-down",
-            "election-unsettled",
             "unmonitored-member-down");
 
     /** These are observations only where members report their links. */
@@ -50,7 +49,6 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
             Cause.LINK_CUT,
             Cause.LINK_ONE_WAY,
             Cause.LINK_FLAPPING,
-            Cause.ENTRIES_NOT_ARRIVING,
             Cause.WRONG_GROUP,
             Condition.PARTITION.key(),
             Condition.BOND_MISSING.key(),
@@ -158,6 +156,7 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
         String remedy = finding.step().remedy();
         String owner = remedy.split("\\.", 2)[0];
         boolean aboutLinks = OF_LINKS.contains(owner)
+                || file.runbook().has(owner, Behaviour.HEARTBEATS_ONLY)
                 || "cut-off".equals(finding.step().details().get("reason"));
         if (aboutLinks) {
             return LinkSource.of(file.plan().catalogue()) == LinkSource.REPORTED;
@@ -170,7 +169,10 @@ record ObservedSteps(CaseFile file, StepRenderer renderer, Instant now) {
             return members(finding.subjects()).stream().noneMatch(MemberCase::answers)
                     && !onlySuspects(finding.step(), Set.of(Aspect.STORAGE));
         }
-        return finding.mayAct() || OBSERVATIONS.contains(owner) || isReported(finding);
+        return finding.mayAct()
+                || OBSERVATIONS.contains(owner)
+                || file.runbook().has(owner, Behaviour.OBSERVATION)
+                || isReported(finding);
     }
 
     private boolean onlySuspects(Step step, Set<Aspect> subsystems) {

@@ -2,6 +2,7 @@ package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -32,8 +33,6 @@ final class ReplicationClassifier implements Diagnosis {
             Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
             Cause.LINK_FLAPPING,
             Set.of(Cause.MEMBER_FROZEN, Cause.MEMBER_STARVED),
-            Cause.ENTRIES_NOT_ARRIVING,
-            Set.of(Cause.MEMBER_FROZEN),
             Cause.NETWORK_SLOW,
             Set.of(Cause.MEMBER_FROZEN));
 
@@ -100,8 +99,7 @@ final class ReplicationClassifier implements Diagnosis {
                 ? accountingFor(other, file, now)
                 : faults.stream()
                         .filter(fault -> member != null && fault.isOf(member.name()))
-                        .filter(fault ->
-                                RESEMBLES.getOrDefault(fault.cause(), Set.of()).contains(other.cause()))
+                        .filter(fault -> resembled(fault, file).contains(other.cause()))
                         .toList();
         return replacing.stream()
                 .flatMap(fault -> fault.hypothesis().required().stream())
@@ -159,5 +157,11 @@ final class ReplicationClassifier implements Diagnosis {
 
     private static double secondSlowest(MemberCase member) {
         return member.history().observed().signals().get(Replication.SECOND_SLOWEST_LINK);
+    }
+
+    private static Set<String> resembled(Fault fault, CaseFile file) {
+        return file.runbook().has(fault.cause(), Behaviour.HEARTBEATS_ONLY)
+                ? Set.of(Cause.MEMBER_FROZEN)
+                : RESEMBLES.getOrDefault(fault.cause(), Set.of());
     }
 }

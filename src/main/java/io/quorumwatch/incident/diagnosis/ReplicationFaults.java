@@ -6,6 +6,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Hypothesis.Reach;
@@ -29,7 +30,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -104,8 +104,8 @@ record ReplicationFaults(CaseFile file, Instant now) {
         for (LinkHistory link : file.history().links()) {
             // Dropped large packets also break a link again and again.
             boolean ofAnEnd = faults.stream()
-                    .anyMatch(fault -> Set.of(Cause.LINK_FLAPPING, Cause.ENTRIES_NOT_ARRIVING)
-                                    .contains(fault.cause())
+                    .anyMatch(fault -> (fault.cause().equals(Cause.LINK_FLAPPING)
+                                    || file.runbook().has(fault.cause(), Behaviour.HEARTBEATS_ONLY))
                             && fault.affects(link));
             if (flaps(link) && !ofAnEnd) {
                 Step step = Step.of(Cause.LINK_FLAPPING).with("link", link.name());
@@ -235,8 +235,8 @@ record ReplicationFaults(CaseFile file, Instant now) {
         Signals signals = member.history().observed().signals();
         boolean idle = signals.get(DiskSync.WAIT_SIGNAL) < DiskSync.STALL_SECONDS
                 && signals.get(Signal.APPLIED_INDEX) >= signals.get(Signal.COMMIT_INDEX);
-        boolean declared = file.runbook().cause(Cause.ENTRIES_NOT_ARRIVING) != null;
-        if (!declared
+        String cause = file.runbook().causeWith(Behaviour.HEARTBEATS_ONLY);
+        if (cause == null
                 || since == null
                 || !idle
                 || !Claim.of(signals).hearsLeader()
@@ -245,7 +245,7 @@ record ReplicationFaults(CaseFile file, Instant now) {
         }
         String fact = member.name() + " exchanges heartbeats with its " + file.term("leader")
                 + ", but has received no entries since " + Fact.time(since);
-        return of(Cause.ENTRIES_NOT_ARRIVING, member, fact, false, Reach.NETWORK);
+        return of(cause, member, fact, false, Reach.NETWORK);
     }
 
     /** Open connections survive a new firewall rule or an outdated address list, so such a fault first shows after a restart. */

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.config.EventBusAddress;
 import io.quorumwatch.config.access.UrlHost;
@@ -86,8 +87,9 @@ final class SetupDiagnosis implements Diagnosis {
             return Optional.of(
                     proven(Cause.SCRAPES_RATE_LIMITED, failure, Step.of(Cause.SCRAPES_RATE_LIMITED, member)));
         }
-        if (withholdsMetrics(file, member)) {
-            return Optional.of(proven(Cause.METRICS_DISABLED, failure, Step.of(Cause.METRICS_DISABLED, member)));
+        String withheld = file.runbook().causeWith(Behaviour.METRICS_WITHHELD);
+        if (withheld != null && withholdsMetrics(member)) {
+            return Optional.of(proven(withheld, failure, Step.of(withheld, member)));
         }
         if (member.look().failure() == ScrapeFailure.UNAUTHORIZED && !Starting.awaitsCredentials(file, member, now)) {
             Step step = Step.of(Cause.CREDENTIALS_REJECTED, member)
@@ -153,11 +155,10 @@ final class SetupDiagnosis implements Diagnosis {
     }
 
     /** A system that must be configured to serve metrics denies, redirects or rejects a request for the right path until then. */
-    private static boolean withholdsMetrics(CaseFile file, MemberCase member) {
+    private static boolean withholdsMetrics(MemberCase member) {
         URI url = member.member().metrics();
         ScrapeFailure failure = member.look().failure();
-        return file.runbook().cause(Cause.METRICS_DISABLED) != null
-                && url != null
+        return url != null
                 && UrlHost.path(url).endsWith("/metrics")
                 && (failure == ScrapeFailure.UNAUTHORIZED
                         || failure == ScrapeFailure.REDIRECT

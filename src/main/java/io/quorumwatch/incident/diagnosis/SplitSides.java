@@ -1,6 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
 import io.quorumwatch.catalogue.SignalNames;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.state.ObservedMember;
@@ -10,18 +11,19 @@ import java.util.stream.Stream;
 /** Lets the step for a split name a side only on evidence. It applies to runbooks that have a step for a split without any. */
 record SplitSides(CaseFile file) {
 
-    private static final String CAUSE = "split-brain";
-    private static final String UNDECIDED = CAUSE + ".undecided";
-    private static final String REBUILT = CAUSE + ".rebuilt";
+    private static final String UNDECIDED = ".undecided";
+    private static final String REBUILT = ".rebuilt";
 
     /** Returns the step, or the one that the evidence allows in its place. */
     Step review(Step step) {
-        if (!step.remedy().equals(CAUSE) || !file.runbook().remedies().containsKey(UNDECIDED)) {
+        String cause = step.remedy();
+        if (!file.runbook().has(cause, Behaviour.TWO_LEADERS)
+                || !file.runbook().remedies().containsKey(cause + UNDECIDED)) {
             return step;
         }
         List<ObservedMember> members = file.state().members();
         if (members.stream().noneMatch(member -> member.signals().has(SignalNames.LOCKED))) {
-            return hasServedWithMajority() ? step : Step.of(UNDECIDED);
+            return hasServedWithMajority() ? step : Step.of(cause + UNDECIDED);
         }
         List<ObservedMember> primaries = members.stream()
                 .filter(member -> file.leaders().contains(member.name()))
@@ -31,23 +33,23 @@ record SplitSides(CaseFile file) {
                         .distinct()
                         .count()
                 > 1) {
-            return byIdentifier(primaries);
+            return byIdentifier(cause, primaries);
         }
         long holders = primaries.stream()
                 .filter(each -> each.signals().isTrue(SignalNames.HOLDS_LOCK))
                 .count();
         boolean locked = members.stream().anyMatch(each -> each.signals().isTrue(SignalNames.LOCKED));
-        return primaries.size() < 2 || (holders < 2 && locked) ? step : Step.of(UNDECIDED);
+        return primaries.size() < 2 || (holders < 2 && locked) ? step : Step.of(cause + UNDECIDED);
     }
 
     /** Each side has a lock of its own then, so only the agent's memory tells them apart. */
-    private Step byIdentifier(List<ObservedMember> primaries) {
+    private Step byIdentifier(String cause, List<ObservedMember> primaries) {
         List<ObservedMember> unknown = primaries.stream()
                 .filter(each -> Stream.ofNullable(each.dataId()).noneMatch(file.state()::hasLedAlone))
                 .toList();
         return unknown.size() == 1 && unknown.get(0).dataId() != null
-                ? Step.of(REBUILT, file.member(unknown.get(0).name()))
-                : Step.of(UNDECIDED);
+                ? Step.of(cause + REBUILT, file.member(unknown.get(0).name()))
+                : Step.of(cause + UNDECIDED);
     }
 
     /**

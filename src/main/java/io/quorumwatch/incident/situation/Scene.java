@@ -8,6 +8,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ServiceNeeds;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
@@ -75,6 +76,18 @@ public record Scene(
 
     Stream<Candidate> proven(String... causes) {
         return found(causes).filter(Candidate::isProven);
+    }
+
+    /** The findings of the causes that have these behaviours, in that order. */
+    Stream<Candidate> found(Behaviour... behaviours) {
+        return found(Stream.of(behaviours)
+                .flatMap(behaviour -> file.runbook().keys(behaviour).stream())
+                .distinct()
+                .toArray(String[]::new));
+    }
+
+    Stream<Candidate> proven(Behaviour... behaviours) {
+        return found(behaviours).filter(Candidate::isProven);
     }
 
     /** The findings of the causes that a profile or a user declares, in the order of the runbook. One that has yet to fire comes last. */

@@ -3,6 +3,7 @@ package io.quorumwatch.incident.situation;
 import static io.quorumwatch.incident.situation.Row.row;
 
 import io.quorumwatch.bus.IncidentFact.Kind;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.incident.diagnosis.Candidate;
 import io.quorumwatch.incident.situation.Row.Title;
@@ -19,14 +20,17 @@ public final class SituationTable {
 
     private static final List<Row> STOP_LOSING_DATA = List.of(
             row("maintenance", "A maintenance window covers every firing condition", Scene::maintenance),
-            row("split-brain", "Two sides accept writes", s -> s.proven("shared-id", "split-brain"))
+            row(
+                            "split-brain",
+                            "Two sides accept writes",
+                            s -> Stream.concat(s.proven("shared-id"), s.proven(Behaviour.TWO_LEADERS)))
                     .beforeAnyPage(),
             row("former-leader", "A replaced leader is unreachable, and may still accept writes", Scene::formerLeaders)
                     .beforeAnyPage(),
             row(
                             "cluster-reset",
                             "One member restarted as a new cluster",
-                            s -> s.proven("empty-leader", "cluster-reset"))
+                            s -> s.proven(Behaviour.LEADS_WITHOUT_DATA, Behaviour.NEW_CLUSTER))
                     .beforeAnyPage(),
             row("data-lost", "Committed entries are gone", Scene::dataLost).beforeAnyPage());
 
@@ -34,12 +38,15 @@ public final class SituationTable {
             row(
                     "dcs-unreachable",
                     "The store of the leader lock is down or unreachable",
-                    s -> s.found("dcs-down", "dcs-unreachable")),
+                    s -> s.found(Behaviour.DCS_OUTAGE, Behaviour.DCS_LOST)),
             row(
                     "certificate-expired",
                     "A member presents an expired certificate",
                     s -> s.proven("certificate-expired")),
-            row("no-successor", "The primary is gone, and no replica may be promoted", s -> s.proven("no-successor")),
+            row(
+                    "no-successor",
+                    "The primary is gone, and no replica may be promoted",
+                    s -> s.proven(Behaviour.NO_CANDIDATE)),
             row(
                     "kubernetes",
                     "Kubernetes reports why a pod does not run",

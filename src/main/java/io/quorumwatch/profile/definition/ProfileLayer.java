@@ -62,6 +62,7 @@ public record ProfileLayer(
         "headlines",
         "measurements",
         "symptoms",
+        "behaviours",
         "restarts",
         "restart-advice"
     };

@@ -10,6 +10,25 @@ symptoms:
   rounds: {conditions: [round-stall, round-slow, participants-zero]}
   load: {conditions: [proposals-failing, peer-round-trip-slow, resources-outside-baseline, traffic-outside-baseline]}
 
+# These are listed by name, and not on their rules, so that a profile keeps them when it redefines a rule or uses the same name.
+behaviours:
+  chore: [token-expiring, database-fragmented]
+  absence: [node-sealed, member-starting, member-stopping]
+  follows-start: [node-sealed]
+  separate-cluster: [own-cluster]
+  two-leaders: [split-brain]
+  leads-without-data: [empty-leader]
+  new-cluster: [cluster-reset]
+  dcs-lost: [dcs-unreachable]
+  no-candidate: [no-successor]
+  observation: [dcs-down, election-unsettled]
+  dcs-outage: [dcs-down]
+  no-space: [disk-full]
+  storage-error: [storage-failing]
+  metrics-withheld: [metrics-disabled]
+  heartbeats-only: [entries-not-arriving]
+  unchecked-data: [blocks-unchecked]
+
 # Equally well supported causes rank in this order.
 causes:
   agent-certificate-invalid:
