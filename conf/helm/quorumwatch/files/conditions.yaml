@@ -9,14 +9,14 @@ consul: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-mi
   client-mode, gossip-failing, autopilot-unhealthy, leaders-falling, apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-fruitless,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched,
-  history-rewritten, history-diverging, history-lost, member-lagging, catch-up-stuck,
-  commit-frozen, proposals-failing, fsync-slow, backend-commit-slow, peer-round-trip-slow,
-  database-quota-low, database-full, corruption-alarm, revision-diverged, apply-stalled,
-  no-serving-member, member-not-serving, member-down, connections-failing, client-check-failing,
-  certificate-expiring, member-booting, member-hung, member-unstable, crash-loop,
-  watcher-blind, cluster-not-ready, empty-leader, link-heartbeats-missing, grpc-requests-failing,
-  grpc-error-rate-high, grpc-requests-slow, database-growing, database-fragmented,
-  file-descriptors-low, requests-expensive]
+  history-rewritten, history-diverging, history-lost, log-restarted, member-lagging,
+  catch-up-stuck, commit-frozen, proposals-failing, fsync-slow, backend-commit-slow,
+  peer-round-trip-slow, database-quota-low, database-full, corruption-alarm, revision-diverged,
+  apply-stalled, no-serving-member, member-not-serving, member-down, connections-failing,
+  client-check-failing, certificate-expiring, member-booting, member-hung, member-unstable,
+  crash-loop, watcher-blind, cluster-not-ready, empty-leader, link-heartbeats-missing,
+  grpc-requests-failing, grpc-error-rate-high, grpc-requests-slow, database-growing,
+  database-fragmented, file-descriptors-low, requests-expensive]
 interop: [member-down, connections-failing, certificate-expiring, member-booting,
   member-unready, member-unstable, message-invalid, cross-safety-violated, message-undeclared,
   message-unverified, messages-unread, finality-violated, chain-stalled, watcher-blind,
@@ -61,9 +61,10 @@ patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, outage
   archive-failing, archive-behind, failover-paused]
 raft: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
-  history-diverging, member-lagging, catch-up-stuck, commit-frozen, apply-stalled,
-  no-serving-member, member-not-serving, round-stall, round-slow, member-down, connections-failing,
-  certificate-expiring, member-unstable, crash-loop, watcher-blind, cluster-not-ready]
+  history-diverging, history-lost, member-lagging, catch-up-stuck, commit-frozen,
+  apply-stalled, no-serving-member, member-not-serving, round-stall, round-slow, member-down,
+  connections-failing, certificate-expiring, member-unstable, crash-loop, watcher-blind,
+  cluster-not-ready]
 vault: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-missing,
   partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched, history-rewritten,
   history-diverging, history-lost, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,

@@ -691,6 +691,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the node rebuilt its local database again{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Within an hour, the node has repeatedly discarded its database at startup and loaded it from object storage. This text quotes default thresholds; the cluster's may differ. A rebuild is expected after each gap in the data. Otherwise check the disk and data volume on the node's host, and search the log of the node on its host for "local_db_rebuild|loading_restarted". Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchLogRestarted
+        expr: quorumwatch:condition_firing:alerting{condition="log-restarted"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the cluster came back with a new log, at the revision that it had{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: After a restart, the leader and a majority have a lower commit index than before, and exactly the same revision. They were restored from a snapshot of that revision. The condition resolves when the old index is reached, or after 15 minutes. If you restored it on purpose, do nothing. Otherwise find out who did, and check that --data-dir is the original directory. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchMainNodeUnreachable
         expr: quorumwatch:condition_firing:alerting{condition="main-node-unreachable"}
         labels:
@@ -1368,7 +1375,7 @@ groups:
         labels:
           audience: on-call
         annotations:
-          summary: '{{ $labels.watched }}: the server was elected without data that the ensemble had{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          summary: '{{ $labels.watched }}: the server may lack data that the ensemble had{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The leader''s zxid has fallen. The condition lasts while a server that had more has not joined, and otherwise until the old zxid is reached or for 15 minutes. Its end does not mean that the data is back. This text quotes default thresholds; the cluster''s may differ. Unless you restored it on purpose, stop the clients that write and copy the data of every server. Start none: the new leader can overwrite a server that joins. Clients may have written to the server. If the original data directories are only unmounted, put them back, and then start all servers, which needs no approval. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every server that has lost its data. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchAgentAbsent
         expr: absent(quorumwatch_info)

@@ -65,6 +65,12 @@ public enum Condition implements ConditionSpec {
             seconds(10),
             "the {term:cluster} restarted without some of its committed data",
             "Lost data"),
+    LOG_RESTARTED(
+            Concern.RAFT,
+            seconds(10),
+            null,
+            "the {term:cluster} came back with a new log, at the revision that it had",
+            "Lost data"),
     MEMBER_LAGGING(Concern.RAFT, AT_ONCE, seconds(30), "a {term:member} is lagging", "Replication lag"),
     CATCH_UP_STUCK(
             Concern.RAFT, seconds(30), seconds(120), "a lagging {term:member} is not catching up", "Replication lag"),
@@ -368,6 +374,7 @@ public enum Condition implements ConditionSpec {
     private boolean isParticular() {
         return switch (this) {
             case HISTORY_LOST,
+                    LOG_RESTARTED,
                     OUTAGES_REPEATED,
                     SPLIT_BRAIN_RISK,
                     CORRUPTION_ALARM,

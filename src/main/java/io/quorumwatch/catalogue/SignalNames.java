@@ -35,5 +35,8 @@ public final class SignalNames {
     /** The member's manager runs, but cannot query its server. Only a check then shows whether that server runs. */
     public static final String STATE_UNKNOWN = "state-unknown";
 
+    /** The member leads without data that the cluster had, by evidence that only its profile can read. */
+    public static final String LACKS_DATA = "lacks-data";
+
     private SignalNames() {}
 }

@@ -1,46 +1,26 @@
 package io.quorumwatch.catalogue;
 
-import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
-
-import io.quorumwatch.bus.Concern;
-import io.quorumwatch.bus.Severity;
-import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.bus.VerdictState;
-import java.time.Instant;
-import java.util.Map;
-import java.util.OptionalLong;
+import java.util.List;
 
 /**
- * The position that a cluster had before the agent started, in the unit of its recovery plans. Rules and derivers receive it with the other
- * restored state, as a verdict that is not true. That verdict is never published or stored.
+ * What the next agent must know of a cluster's data, to notice a loss while no agent ran. It is stored as JSON.
  *
+ * @param signal the one that reported the position; empty for that of the recovery plans
+ * @param position the leader's; 0 if the cluster has begun a new history
+ * @param committed whether the position counts only committed entries. Otherwise only the loss of half of it proves anything
+ * @param term the leader's; 0 if it reported none
+ * @param lacking the members that have led or followed without some of the data, while that is reported
  * @hidden
  */
-public final class StoredPosition {
+public record StoredPosition(String signal, long position, boolean committed, long term, List<String> lacking) {
 
-    private static final String EVIDENCE = "stored_position";
+    public static final StoredPosition NONE = new StoredPosition("", 0, true, 0, List.of());
 
-    private StoredPosition() {}
-
-    public static Verdict verdict(String cluster, long position, Instant at) {
-        return new Verdict(
-                cluster,
-                Concern.RAFT,
-                HISTORY_LOST.key(),
-                null,
-                VerdictState.OK,
-                VerdictState.OK,
-                Severity.PAGE,
-                at,
-                at,
-                "ok",
-                Map.of(EVIDENCE, position));
+    public StoredPosition {
+        lacking = List.copyOf(lacking);
     }
 
-    /** Empty for any other verdict. */
-    public static OptionalLong of(Verdict restored) {
-        return restored.evidence().get(EVIDENCE) instanceof Number position
-                ? OptionalLong.of(position.longValue())
-                : OptionalLong.empty();
+    public StoredPosition withLacking(List<String> members) {
+        return new StoredPosition(signal, position, committed, term, members);
     }
 }

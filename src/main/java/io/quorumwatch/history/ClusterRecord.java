@@ -2,6 +2,7 @@ package io.quorumwatch.history;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.recovery.LastKnownMembers;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,11 +19,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param addresses what identifies the cluster under another name; empty if this agent has never had it configured
  * @param members as this agent last saw them; null if it has not, or the profile has no recovery plans
+ * @param position what its ledger last knew; null if it has known nothing
  */
 record ClusterRecord(
         Set<String> addresses,
         List<Observation> observations,
-        @JsonSetter(nulls = Nulls.SET) @Nullable LastKnownMembers members) {
+        @JsonSetter(nulls = Nulls.SET) @Nullable LastKnownMembers members,
+        @JsonSetter(nulls = Nulls.SET) @Nullable StoredPosition position) {
 
     static final ClusterRecord EMPTY = new ClusterRecord(Set.of(), List.of());
 
@@ -37,7 +40,15 @@ record ClusterRecord(
     }
 
     ClusterRecord(Set<String> addresses, List<Observation> observations) {
-        this(addresses, observations, null);
+        this(addresses, observations, null, null);
+    }
+
+    /** A record without a ledger has the positions of its recovery plans, which can include uncommitted entries. */
+    @Nullable
+    StoredPosition storedPosition() {
+        return position != null || members == null
+                ? position
+                : new StoredPosition("", members.majorityPosition(), false, 0, List.of());
     }
 
     boolean has(Observation other) {
@@ -58,7 +69,7 @@ record ClusterRecord(
         Stream<Observation> others =
                 observations.stream().filter(known -> !known.id().equals(added.id()));
         return new ClusterRecord(
-                addresses, Stream.concat(others, Stream.of(added)).toList(), members);
+                addresses, Stream.concat(others, Stream.of(added)).toList(), members, position);
     }
 
     /** An observation expires only once later ones cover the whole retention, so a wrong clock deletes nothing. */
@@ -78,7 +89,7 @@ record ClusterRecord(
             kept.add(each);
             covered = covered.plus(each.times(Span.Kind.SERVING)).plus(each.times(Span.Kind.DOWN));
         }
-        return new ClusterRecord(addresses, kept, members);
+        return new ClusterRecord(addresses, kept, members, position);
     }
 
     /** Without the periods and events that were over by this time. */
@@ -89,6 +100,7 @@ record ClusterRecord(
                         .filter(each -> each.end() > millis)
                         .map(each -> each.after(millis))
                         .toList(),
-                members);
+                members,
+                position);
     }
 }

@@ -1,7 +1,7 @@
 package io.quorumwatch.history;
 
 import io.quorumwatch.bus.Incident;
-import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.recovery.LastKnownMembers;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -73,17 +74,39 @@ public final class ClusterRecords {
         return record(cluster).members();
     }
 
-    /** The {@link io.quorumwatch.catalogue.StoredPosition} of the cluster at these addresses, if it has one. */
-    public synchronized Optional<Verdict> storedPosition(String cluster, Set<String> addresses) {
+    /** What was stored of the data of the cluster at these addresses, if that still applies. */
+    public synchronized Optional<StoredPosition> storedPosition(String cluster, Set<String> addresses) {
         return Optional.ofNullable(positionsAtStart.get(cluster))
-                .flatMap(stored -> stored.verdict(cluster, addresses, record(cluster)));
+                .filter(stored -> stored.appliesTo(addresses, record(cluster)))
+                .map(PositionAtStart::position);
+    }
+
+    /** These clusters begin a new history, which is not compared with their positions so far. */
+    public synchronized void forgetPositions(Predicate<String> clusters) {
+        positionsAtStart.keySet().removeIf(clusters);
+        List.copyOf(records.keySet()).stream()
+                .filter(clusters)
+                .forEach(cluster -> rememberPosition(cluster, StoredPosition.NONE));
+    }
+
+    /** A position that has only risen causes no save. */
+    synchronized void rememberPosition(String cluster, @Nullable StoredPosition position) {
+        ClusterRecord known = record(cluster);
+        if (position != null) {
+            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), known.members(), position));
+            StoredPosition before = known.position();
+            boolean risen = before != null
+                    && position.position() >= before.position()
+                    && position.lacking().equals(before.lacking());
+            revision += risen ? 0 : 1;
+        }
     }
 
     /** New positions alone cause no save. */
     synchronized void remember(String cluster, @Nullable LastKnownMembers members) {
         ClusterRecord known = record(cluster);
         if (members != null) {
-            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), members));
+            records.put(cluster, new ClusterRecord(known.addresses(), known.observations(), members, known.position()));
             revision += members.differsFrom(known.members()) ? 1 : 0;
         }
     }
@@ -135,7 +158,7 @@ public final class ClusterRecords {
     private void identify(String cluster, Set<String> addresses) {
         ClusterRecord known = record(cluster);
         if (!known.addresses().equals(addresses)) {
-            records.put(cluster, new ClusterRecord(addresses, known.observations(), known.members()));
+            records.put(cluster, new ClusterRecord(addresses, known.observations(), known.members(), known.position()));
             revision++;
         }
     }
@@ -175,7 +198,7 @@ public final class ClusterRecords {
 
     /** Forgets all that was observed. */
     synchronized void clear() {
-        records.replaceAll((cluster, known) -> new ClusterRecord(known.addresses(), List.of(), null));
+        records.replaceAll((cluster, known) -> new ClusterRecord(known.addresses(), List.of(), null, null));
         changedAt.clear();
         positionsAtStart.clear();
         revision++;
@@ -206,12 +229,11 @@ public final class ClusterRecords {
         restoredSinceConfigured = true;
         stored.forEach((cluster, restored) -> {
             restored.observations().forEach(each -> add(cluster, each));
-            LastKnownMembers members = restored.members();
-            rememberIfNewer(cluster, members);
-            if (members != null) {
-                positionsAtStart.put(
-                        cluster, new PositionAtStart(restored.addresses(), members.majorityPosition(), members.at()));
+            rememberIfNewer(cluster, restored.members());
+            if (record(cluster).position() == null) {
+                rememberPosition(cluster, restored.position());
             }
+            PositionAtStart.of(restored).ifPresent(position -> positionsAtStart.put(cluster, position));
             if (!configured.contains(cluster)) {
                 identify(cluster, restored.addresses());
             }

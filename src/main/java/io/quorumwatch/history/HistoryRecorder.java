@@ -99,6 +99,7 @@ public final class HistoryRecorder extends VerticleBase {
             ClusterState state = cluster.state();
             if (cluster.looked() && !(state.equals(remembered.put(name, state)) && state.isSteady(now))) {
                 records.remember(name, LastKnownMembers.next(records.members(name), state, now));
+                records.rememberPosition(name, state.ledger().toStore());
             }
         });
         remembered.keySet().retainAll(taken.keySet());

@@ -1,6 +1,5 @@
 package io.quorumwatch.history;
 
-import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.StoredPosition;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,18 +12,28 @@ import java.util.Set;
  *
  * @param addresses those of the cluster that had this position
  */
-record PositionAtStart(Set<String> addresses, long position, Instant at) {
+record PositionAtStart(Set<String> addresses, StoredPosition position, Instant at) {
 
     /** A cluster that has served for longer since then was watched, so any loss has been reported already. */
     private static final Duration MAX_SERVICE = Duration.ofMinutes(10);
 
-    /** Empty if the position is unknown or outdated, or the name now means another cluster. */
-    Optional<Verdict> verdict(String cluster, Set<String> configured, ClusterRecord present) {
+    /** Empty if the record has no position. */
+    static Optional<PositionAtStart> of(ClusterRecord stored) {
+        long seenUntil =
+                stored.observations().stream().mapToLong(Observation::end).max().orElse(0);
+        Instant at = stored.members() == null
+                ? Instant.ofEpochMilli(seenUntil)
+                : stored.members().at();
+        return Optional.ofNullable(stored.storedPosition())
+                .filter(position -> position.position() > 0)
+                .map(position -> new PositionAtStart(stored.addresses(), position, at));
+    }
+
+    /** False if the position is outdated, or the name now means another cluster. */
+    boolean appliesTo(Set<String> configured, ClusterRecord present) {
         long served = Intervals.of(
                         present.observations().stream().flatMap(each -> each.times(Span.Kind.SERVING).parts().stream()))
                 .millisBetween(at.toEpochMilli(), Long.MAX_VALUE);
-        return position == 0 || served > MAX_SERVICE.toMillis() || Collections.disjoint(addresses, configured)
-                ? Optional.empty()
-                : Optional.of(StoredPosition.verdict(cluster, position, at));
+        return served <= MAX_SERVICE.toMillis() && !Collections.disjoint(addresses, configured);
     }
 }

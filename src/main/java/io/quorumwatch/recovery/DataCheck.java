@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.data.DataLedger;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,7 @@ final class DataCheck {
     private final Set<String> confirmed;
     private final LastKnownMembers lastKnown;
     private final RecoveryBook.Data data;
+    private final DataLedger ledger;
     private final List<ObservedMember> responding;
 
     /** The operator has confirmed that some members have the data, which overrules what the agent only remembers of them. */
@@ -45,6 +47,7 @@ final class DataCheck {
         this.confirmed = confirmed;
         this.lastKnown = lastKnown;
         data = RecoveryBook.of(state.plan().catalogue()).data();
+        ledger = state.ledger();
         responding = state.members().stream()
                 .filter(member -> isInGroup(state, member) && member.reachable(now))
                 .toList();
@@ -70,6 +73,11 @@ final class DataCheck {
         return position != null || (data.present() != null && member.signals().isTrue(data.present()))
                 ? Result.DATA
                 : Result.UNKNOWN;
+    }
+
+    /** Whether it belongs to a reported loss. It may still be the best copy that is left, which only the operator can confirm. */
+    boolean isShortOfData(ObservedMember member) {
+        return ledger.lacksData(member.name()) && !confirmed.contains(member.name());
     }
 
     private boolean isEmpty(ObservedMember member, LastKnownMembers.Entry known, @Nullable Long position) {

@@ -34,7 +34,7 @@ enum Sight {
         if (member != null && member.reachable(now)) {
             // The members of a load balancer respond in turn, so a response says nothing about one of them.
             return switch (member.loadBalanced() ? DataCheck.Result.UNKNOWN : check.of(member)) {
-                case DATA -> DATA;
+                case DATA -> check.isShortOfData(member) ? CHANGED : DATA;
                 case EMPTY -> EMPTY;
                 case CHANGED -> CHANGED;
                 case UNKNOWN -> UNCLEAR;

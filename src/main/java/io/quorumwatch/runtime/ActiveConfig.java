@@ -1,14 +1,18 @@
 package io.quorumwatch.runtime;
 
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.history.ClusterRecords;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.internal.HeapRoom;
+import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.state.data.DataLedger;
 import io.quorumwatch.watcher.Watchers;
 import io.vertx.core.Future;
 import java.time.Instant;
@@ -36,6 +40,7 @@ final class ActiveConfig {
     private final Watchers watchers;
     private final Sources sources;
     private final SelfMonitor selfMonitor;
+    private final AgentClock clock;
     private AgentConfig requested;
     private AgentConfig found;
 
@@ -62,7 +67,8 @@ final class ActiveConfig {
             Outputs outputs,
             Watchers watchers,
             Sources sources,
-            SelfMonitor selfMonitor) {
+            SelfMonitor selfMonitor,
+            AgentClock clock) {
         this.requested = requested;
         this.found = requested;
         this.latest = requested;
@@ -71,6 +77,7 @@ final class ActiveConfig {
         this.watchers = watchers;
         this.sources = sources;
         this.selfMonitor = selfMonitor;
+        this.clock = clock;
     }
 
     AgentConfig requested() {
@@ -205,31 +212,63 @@ final class ActiveConfig {
         monitored = next.clusters().stream().collect(Collectors.toMap(ClusterConfig::name, cluster -> cluster));
         checkCapacity(next.memberCount());
         List<WatchPlan> present = plans.of(next.clusters());
-        Map<String, List<Verdict>> standing = restoredVerdicts(
-                restored,
-                present.stream()
-                        .filter(plan -> !plan.cluster().equals(before.get(plan.watched())))
-                        .toList());
-        return watchers.resume(standing, restored.until())
+        List<WatchPlan> changed = present.stream()
+                .filter(plan -> !plan.cluster().equals(before.get(plan.watched())))
+                .toList();
+        Map<String, List<Verdict>> standing = restored.standing(changed);
+        Set<String> moved = movedClusters(before, next);
+        outputs.history().records().forgetPositions(moved::contains);
+        Map<String, StoredPosition> positions = storedPositions(changed);
+        Map<String, DataLedger> ledgers = changed.stream()
+                .filter(plan -> moved.contains(plan.watched()) || isNew(plan.cluster(), before.get(plan.watched())))
+                .map(WatchPlan::watched)
+                .collect(Collectors.toMap(
+                        name -> name,
+                        name -> DataLedger.restored(
+                                positions.get(name), standing.getOrDefault(name, List.of()), clock.wall())));
+        return stopScraping(moved, before)
+                .compose(stopped -> watchers.resume(standing, restored.until()))
                 .compose(resumed -> outputs.watch(next))
-                .compose(tracked -> watchers.watch(present))
-                .compose(evaluating -> sources.apply(next.clusters(), standing, restored.until()))
+                .compose(tracked -> watchers.watch(present, ledgers))
+                .compose(evaluating -> sources.apply(next.clusters(), standing, positions, restored.until()))
                 .andThen(read -> selfMonitor.keepOnly(next.clusters()));
     }
 
-    private Map<String, List<Verdict>> restoredVerdicts(Remembered restored, List<WatchPlan> started) {
-        Map<String, List<Verdict>> verdicts = new HashMap<>(restored.standing(started));
+    private static boolean isNew(ClusterConfig cluster, @Nullable ClusterConfig before) {
+        return before == null || !before.profile().equals(cluster.profile());
+    }
+
+    private Set<String> movedClusters(Map<String, ClusterConfig> before, AgentConfig next) {
+        List<Maintenance> windows = Stream.concat(
+                        next.maintenance().stream(),
+                        outputs.maintenance().schedule().windows().stream().map(window -> window.scope()))
+                .toList();
+        return next.clusters().stream()
+                .filter(cluster -> {
+                    ClusterConfig earlier = before.get(cluster.name());
+                    return earlier != null && NewHistories.isPlannedMove(earlier, cluster, windows, clock.wall());
+                })
+                .map(ClusterConfig::name)
+                .collect(Collectors.toSet());
+    }
+
+    /** No position of an old server may reach the new history, and the profile's own memory of them must go too. */
+    private Future<Void> stopScraping(Set<String> moved, Map<String, ClusterConfig> before) {
+        List<ClusterConfig> others = before.values().stream()
+                .filter(cluster -> !moved.contains(cluster.name()))
+                .toList();
+        return moved.isEmpty() ? Future.succeededFuture() : sources.apply(others, Map.of(), Map.of(), Instant.MIN);
+    }
+
+    private Map<String, StoredPosition> storedPositions(List<WatchPlan> started) {
         ClusterRecords records = outputs.history().records();
+        Map<String, StoredPosition> positions = new HashMap<>();
         for (WatchPlan plan : started) {
             records.storedPosition(
                             plan.watched(),
                             ClusterMemory.of(plan, Instant.MIN, null, List.of()).addresses())
-                    .ifPresent(position -> verdicts.merge(
-                            plan.watched(),
-                            List.of(position),
-                            (standing, added) -> Stream.concat(standing.stream(), added.stream())
-                                    .toList()));
+                    .ifPresent(position -> positions.put(plan.watched(), position));
         }
-        return verdicts;
+        return positions;
     }
 }

@@ -106,7 +106,7 @@ final class AgentParts {
         sources = new Sources(
                 profiles, state, () -> lifecycle.vertx().eventBus(), discovery.observing(selfMonitor), clock);
         outputs.metrics().include(new DetailCollector(sources.details()));
-        active = new ActiveConfig(config, plans, outputs, watchers, sources, selfMonitor);
+        active = new ActiveConfig(config, plans, outputs, watchers, sources, selfMonitor, clock);
         outputs.health().configure(ClusterChanges.names(config), Set.of());
         fleet = transport == null
                 ? null

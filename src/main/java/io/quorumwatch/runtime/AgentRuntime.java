@@ -212,6 +212,7 @@ public final class AgentRuntime {
     private Future<Void> startScrapes() {
         return deployments
                 .startInOrder(parts.sources.verticles())
+                .andThen(done -> reconfiguration.forgetUnconfigured())
                 .compose(done -> parts.active.begin(parts.outputs.remembered()))
                 .compose(done -> deployments.start(new WatcherScheduler(
                         parts.registered, parts.outputs.clusterSnapshots(), parts.outputs.barrier(), parts.clock)));

@@ -8,6 +8,7 @@ import io.quorumwatch.raft.RaftReplyHandler;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -26,11 +27,13 @@ public final class Reconfiguration {
     private final WebConfig web;
     private final ClusterChanges changes;
     private final AtomicBoolean replanQueued = new AtomicBoolean();
+    private Set<String> clusters;
 
     Reconfiguration(AgentConfig config, WebConfig web, AgentParts parts, Lifecycle lifecycle) {
         this.parts = parts;
         this.lifecycle = lifecycle;
         this.web = web;
+        clusters = ClusterChanges.names(config);
         changes = new ClusterChanges(config, this::changeClusters);
     }
 
@@ -143,6 +146,24 @@ public final class Reconfiguration {
 
     /** The receivers change before the clusters do. */
     private Future<Void> apply(AgentConfig next, Supplier<Future<Void>> changeReceivers) {
+        Set<String> before = clusters;
+        clusters = ClusterChanges.names(next);
+        return applyClusters(next, changeReceivers).andThen(applied -> forgetRemoved(before));
+    }
+
+    /** Clusters that were removed while the agent was stopped. A host may still add its own. */
+    void forgetUnconfigured() {
+        if (!parts.outputs.awaited().isWaiting()) {
+            parts.outputs.history().records().forgetPositions(name -> !clusters.contains(name));
+        }
+    }
+
+    /** A cluster that is added again begins a new history. */
+    private void forgetRemoved(Set<String> before) {
+        parts.outputs.history().records().forgetPositions(name -> before.contains(name) && !clusters.contains(name));
+    }
+
+    private Future<Void> applyClusters(AgentConfig next, Supplier<Future<Void>> changeReceivers) {
         parts.configureWatchers(next);
         parts.outputs
                 .health()

@@ -3,6 +3,7 @@ package io.quorumwatch.runtime;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.DetailBoard;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.internal.Version;
 import io.quorumwatch.internal.disk.StateDirectory;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,8 @@ final class Sources {
     /** The state from which new readers continue, while a change is being applied. */
     private volatile @Nullable Restored restored;
 
-    private record Restored(Instant until, Map<String, List<Verdict>> standing) {}
+    private record Restored(
+            Instant until, Map<String, List<Verdict>> standing, Map<String, StoredPosition> positions) {}
 
     /** Log positions and checkpoints are kept in {@code journal}, unless it is null. {@code bus} is called only after the start. */
     Sources(
@@ -88,16 +91,21 @@ final class Sources {
         reader.attach(readerContext);
         Restored before = restored;
         if (before != null) {
+            Optional.ofNullable(before.positions().get(cluster.name())).ifPresent(reader::restore);
             reader.resume(before.until(), before.standing().getOrDefault(cluster.name(), List.of()));
         }
         return reader;
     }
 
     /** Reads exactly these clusters. New readers continue from the verdicts that were active at {@code until}, unless that is {@link Instant#MIN}. */
-    Future<Void> apply(List<ClusterConfig> clusters, Map<String, List<Verdict>> standing, Instant until) {
+    Future<Void> apply(
+            List<ClusterConfig> clusters,
+            Map<String, List<Verdict>> standing,
+            Map<String, StoredPosition> positions,
+            Instant until) {
         present = clusters;
         details().retain(clusters.stream().map(ClusterConfig::name));
-        restored = until.equals(Instant.MIN) ? null : new Restored(until, standing);
+        restored = until.equals(Instant.MIN) ? null : new Restored(until, standing, positions);
         List<ClusterConfig> faultyFirst = clusters.stream()
                 .sorted(Comparator.comparing(cluster -> standing.getOrDefault(cluster.name(), List.of()).stream()
                         .noneMatch(Verdict::firing)))

@@ -9,6 +9,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.channel.Approval;
+import io.quorumwatch.state.data.DataLedger;
 import io.quorumwatch.state.member.MemberReadiness;
 import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.state.picture.Picture;
@@ -44,6 +45,7 @@ public final class ClusterState {
     private final Departures departures;
     private final DroppedVoters droppedVoters;
     private final SharedIds sharedIds;
+    private final DataLedger ledger;
     private final @Nullable Instant steadySince;
 
     /** In the order of {@link #members}. */
@@ -63,7 +65,8 @@ public final class ClusterState {
             List<Approval> approvals,
             Departures departures,
             DroppedVoters droppedVoters,
-            SharedIds sharedIds) {
+            SharedIds sharedIds,
+            DataLedger ledger) {
         this.plan = plan;
         this.members = members;
         this.positions = new HashMap<>();
@@ -77,6 +80,7 @@ public final class ClusterState {
         this.sharedIds = sharedIds;
         this.claimants = claimants(members, membership, sharedIds);
         this.history = history.retain(positions.keySet());
+        this.ledger = ledger.retain(positions.keySet());
         this.lastElection = lastElection;
         this.approvals = approvals;
         this.findings = ServiceFindings.NONE;
@@ -135,6 +139,7 @@ public final class ClusterState {
                 && claimants.size() == before.claimants.size();
         // Last, because each of these reads the rest of this state.
         pictures = before.pictures.with(before, this, repeats && before.isSteady(at));
+        ledger = before.ledger.with(this);
         List<ServingHistory> served = new ArrayList<>(before.serving);
         served.set(position, served.get(position).with(this, member, at));
         serving = served;
@@ -150,11 +155,15 @@ public final class ClusterState {
 
     /** The state before the first reading. */
     public static ClusterState initial(WatchPlan plan) {
-        return unscraped(plan, LeaderHistory.NONE, ServiceHistory.NONE, DroppedVoters.NONE);
+        return unscraped(plan, LeaderHistory.NONE, ServiceHistory.NONE, DroppedVoters.NONE, DataLedger.EMPTY);
     }
 
     private static ClusterState unscraped(
-            WatchPlan plan, LeaderHistory history, ServiceHistory service, DroppedVoters droppedVoters) {
+            WatchPlan plan,
+            LeaderHistory history,
+            ServiceHistory service,
+            DroppedVoters droppedVoters,
+            DataLedger ledger) {
         return new ClusterState(
                 plan,
                 plan.members().stream().map(ObservedMember::new).toList(),
@@ -167,7 +176,8 @@ public final class ClusterState {
                 List.of(),
                 Departures.NONE,
                 droppedVoters,
-                SharedIds.NONE);
+                SharedIds.NONE,
+                ledger);
     }
 
     /** The state after a reading. A late reading of a member that is no longer configured changes nothing. */
@@ -188,9 +198,11 @@ public final class ClusterState {
 
     /** The state under another plan. Members with an unchanged configuration keep their history. */
     public ClusterState withPlan(WatchPlan changed) {
-        if (changed.equals(plan)) {
-            return this;
-        }
+        return changed.equals(plan) ? this : withPlan(changed, ledger);
+    }
+
+    /** Like {@link #withPlan(WatchPlan)}, with what is known of the data from elsewhere. */
+    public ClusterState withPlan(WatchPlan changed, DataLedger data) {
         List<ObservedMember> retained = new ArrayList<>();
         List<ServingHistory> served = new ArrayList<>();
         boolean sameChecks =
@@ -216,12 +228,13 @@ public final class ClusterState {
                 approvals,
                 departures,
                 droppedVoters,
-                sharedIds);
+                sharedIds,
+                data);
     }
 
     /** Drops everything that has a timestamp. */
     ClusterState afterClockJump() {
-        return unscraped(plan, history.afterClockJump(), service.afterClockJump(), droppedVoters);
+        return unscraped(plan, history.afterClockJump(), service.afterClockJump(), droppedVoters, ledger);
     }
 
     public WatchPlan plan() {
@@ -389,6 +402,11 @@ public final class ClusterState {
 
     public Membership membership() {
         return membership;
+    }
+
+    /** Who still has the data. */
+    public DataLedger ledger() {
+        return ledger;
     }
 
     /** The former voters that could elect a leader among themselves. */

@@ -10,6 +10,7 @@ import io.quorumwatch.internal.time.PauseDetector;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.state.channel.Approval;
 import io.quorumwatch.state.channel.LocalChannel;
+import io.quorumwatch.state.data.DataLedger;
 import io.quorumwatch.state.verdict.ServiceFindings;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -57,15 +58,20 @@ public final class ClusterStateTracker extends VerticleBase {
         }
     }
 
-    /** Tracks exactly these clusters from now on. May be called from any thread. */
-    public Future<Void> watch(Collection<WatchPlan> plans) {
+    /**
+     * Tracks exactly these clusters from now on. May be called from any thread.
+     *
+     * @param ledgers of the clusters that are new, or that begin a new history
+     */
+    public Future<Void> watch(Collection<WatchPlan> plans, Map<String, DataLedger> ledgers) {
         return OnContext.run(context, () -> {
             Set<String> removed = new HashSet<>(clusters.keySet());
             for (WatchPlan plan : plans) {
                 removed.remove(plan.watched());
                 Tracked tracked = clusters.computeIfAbsent(plan.watched(), name -> new Tracked(plan));
                 tracked.rounds.flush();
-                tracked.state = tracked.state.withPlan(plan);
+                DataLedger ledger = ledgers.get(plan.watched());
+                tracked.state = ledger == null ? tracked.state.withPlan(plan) : tracked.state.withPlan(plan, ledger);
             }
             return Future.join(removed.stream()
                             .map(name -> Objects.requireNonNull(clusters.remove(name))

@@ -15,6 +15,7 @@ public final class SelfReport {
     public static final String ENTRIES_WAITING = "reply-entries-waiting";
 
     private static final String STARTING = "reply-starting";
+    private static final String RUNNING = "reply-running";
     private static final String STOPPING = "reply-stopping";
     private static final String OLDEST_WAIT = "reply-oldest-wait-seconds";
 
@@ -26,6 +27,11 @@ public final class SelfReport {
             return Serving.Reason.STARTING;
         }
         return member.signals().isTrue(STOPPING) ? Serving.Reason.STOPPING : null;
+    }
+
+    /** Whether its last reply said that it runs, and so has replayed its log. */
+    public static boolean saysItRuns(ObservedMember member) {
+        return member.signals().isTrue(RUNNING);
     }
 
     /** Whether both replies are of one process that is starting, and have the same indexes. */

@@ -5,6 +5,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.state.ClusterStateTracker;
+import io.quorumwatch.state.data.DataLedger;
 import io.quorumwatch.watcher.agent.WatcherRules;
 import io.quorumwatch.watcher.bond.BondWatcher;
 import io.quorumwatch.watcher.lag.RaftLagWatcher;
@@ -82,12 +83,12 @@ public final class Watchers {
                 .mapEmpty();
     }
 
-    /** Evaluates exactly these clusters from now on. */
-    public Future<Void> watch(List<WatchPlan> plans) {
+    /** Evaluates exactly these clusters from now on; see {@link ClusterStateTracker#watch}. */
+    public Future<Void> watch(List<WatchPlan> plans, Map<String, DataLedger> ledgers) {
         List<Future<Void>> changes = new ArrayList<>();
         concerns.forEach(watcher -> changes.add(watcher.watch(plans)));
         changes.add(universes.watch(plans));
-        changes.add(tracker.watch(plans));
+        changes.add(tracker.watch(plans, ledgers));
         return Future.join(changes).mapEmpty();
     }
 

@@ -31,6 +31,9 @@ history-lost: >-
   After a restart, the {term:leader} and a majority have a lower {term:index} than before. They were started with empty data directories or
   restored from a snapshot. The condition resolves when the old index is reached, or after 15 minutes; that does not mean that the data is
   back.
+log-restarted: >-
+  After a restart, the {term:leader} and a majority have a lower {term:index} than before, and exactly the same revision. They were restored
+  from a snapshot of that revision. The condition resolves when the old index is reached, or after 15 minutes.
 member-lagging: >-
   A {term:member} was more than {raft-lag-entries} entries behind the {term:leader} in {raft-readings} consecutive scrapes, after correcting
   for the time between scrapes. It pages only if the lag is growing.

@@ -13,25 +13,24 @@ class PositionAtStartTest {
 
     private static final Instant AT = Instant.parse("2027-01-01T00:00:00Z");
 
-    private final PositionAtStart stored = new PositionAtStart(Set.of("a", "b", "c"), 500, AT);
+    private final PositionAtStart stored =
+            new PositionAtStart(Set.of("a", "b", "c"), new StoredPosition("revision", 500, true, 2, List.of()), AT);
 
     @Test
     void appliesToAClusterThatKeepsOneOfItsAddresses() {
-        assertThat(stored.verdict("kv", Set.of("c", "d", "e"), servedFor(Duration.ofMinutes(1))))
-                .hasValueSatisfying(
-                        verdict -> assertThat(StoredPosition.of(verdict)).hasValue(500));
+        assertThat(stored.appliesTo(Set.of("c", "d", "e"), servedFor(Duration.ofMinutes(1))))
+                .isTrue();
     }
 
     @Test
     void doesNotApplyToAnotherClusterOfTheSameName() {
-        assertThat(stored.verdict("kv", Set.of("d", "e", "f"), ClusterRecord.EMPTY))
-                .isEmpty();
+        assertThat(stored.appliesTo(Set.of("d", "e", "f"), ClusterRecord.EMPTY)).isFalse();
     }
 
     @Test
     void isOutdatedOnceAnAgentHasWatchedTheClusterServe() {
-        assertThat(stored.verdict("kv", stored.addresses(), servedFor(Duration.ofHours(1))))
-                .isEmpty();
+        assertThat(stored.appliesTo(stored.addresses(), servedFor(Duration.ofHours(1))))
+                .isFalse();
     }
 
     private static ClusterRecord servedFor(Duration time) {

@@ -275,6 +275,11 @@ final class LossyCluster {
         return restartAgent();
     }
 
+    /** The members that respond with the cluster's data. */
+    List<String> intact(RecoveryRequest request) {
+        return Survey.names(Survey.of(state, known, request, now).where(member -> member.sight() == Sight.DATA));
+    }
+
     RecoveryAdvice lost(String... lost) {
         return pass().advise(new RecoveryRequest(List.of(lost), List.of(), null, false, false));
     }

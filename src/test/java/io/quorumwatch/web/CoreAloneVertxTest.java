@@ -41,6 +41,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -99,7 +100,7 @@ class CoreAloneVertxTest {
             var unused = Waiting.await(vertx.deployVerticle(verticle));
         }
         Waiting.await(aggregator.watch(List.of(plan)));
-        Waiting.await(watchers.watch(List.of(plan)));
+        Waiting.await(watchers.watch(List.of(plan), Map.of()));
         Waiting.await(scraper.apply(List.of(plan.cluster())));
     }
 

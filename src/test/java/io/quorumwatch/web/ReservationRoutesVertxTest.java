@@ -115,7 +115,7 @@ class ReservationRoutesVertxTest {
         ClusterStateTracker tracker = new ClusterStateTracker(clock);
         BusCodec.registerAll(vertx.eventBus());
         await(vertx.deployVerticle(tracker));
-        await(tracker.watch(List.of(Committee.of(3))));
+        await(tracker.watch(List.of(Committee.of(3)), Map.of()));
         Promise<ClusterState> state = Promise.promise();
         await(LocalChannel.states("acme")
                 .subscribe(vertx.eventBus(), round -> state.tryComplete(round.latest()))

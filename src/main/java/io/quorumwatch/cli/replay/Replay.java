@@ -4,6 +4,7 @@ import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -124,10 +125,11 @@ public final class Replay {
         starts.accept(agent);
         for (int i = 0; previous != null && i < clusters.size(); i++) {
             ClusterMemory memory = previous.memory(clusters.get(i).name(), restartAt);
+            StoredPosition stored = previous.state(memory.watched()).ledger().toStore();
             ReplayedCluster before = clusters.set(i, fresh.get(i).get());
             clusters.get(i).change(before.plan().cluster().members());
-            clusters.get(i).resume(memory);
-            agent.resume(memory, restartAt);
+            clusters.get(i).resume(memory, stored);
+            agent.resume(memory, stored, restartAt);
         }
         return agent;
     }

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.health.AgentIdentity;
@@ -21,6 +22,7 @@ import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.channel.Approval;
+import io.quorumwatch.state.data.DataLedger;
 import io.quorumwatch.state.verdict.TableChange;
 import io.quorumwatch.state.verdict.VerdictUpdate;
 import io.quorumwatch.state.verdict.VerdictUpdate.Kind;
@@ -106,8 +108,10 @@ final class ReplayedAgent {
     }
 
     /** Continues from the state of an earlier agent. */
-    void resume(ClusterMemory memory, Instant at) {
+    void resume(ClusterMemory memory, @Nullable StoredPosition stored, Instant at) {
         Cluster cluster = cluster(memory.watched());
+        cluster.state =
+                cluster.state.withPlan(cluster.state.plan(), DataLedger.restored(stored, memory.standing(), at));
         cluster.evaluators.forEach(evaluator -> evaluator.resume(memory.standing(), memory.at(), at));
         cluster.incidents.restore(memory, at);
     }

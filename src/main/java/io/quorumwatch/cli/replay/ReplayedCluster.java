@@ -7,6 +7,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -24,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -82,7 +84,8 @@ final class ReplayedCluster {
     }
 
     /** Continues from the state of an earlier agent. */
-    void resume(ClusterMemory memory) {
+    void resume(ClusterMemory memory, @Nullable StoredPosition stored) {
+        Optional.ofNullable(stored).ifPresent(reader::restore);
         reader.resume(memory.at(), memory.standing());
     }
 

@@ -83,7 +83,9 @@ record Reply(JsonNode json) {
             // The leader's peers decide whether such a member is connected.
             copy.remove("leader");
         }
-        return copy.put("error", error).put("lifecycle", inTransition ? lifecycle : null);
+        return copy.put("error", error)
+                .put("running", lifecycle.equals("running"))
+                .put("lifecycle", inTransition ? lifecycle : null);
     }
 
     @Nullable

@@ -6,6 +6,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
@@ -118,6 +119,11 @@ public final class ClusterReader implements LookReader {
     @Override
     public void resume(Instant until, List<Verdict> standing) {
         deriver.resume(until, standing);
+    }
+
+    @Override
+    public void restore(StoredPosition stored) {
+        deriver.restore(stored);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorumwatch.profile.reading;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.rpc.RpcSession;
 import io.quorumwatch.source.scrape.json.JsonResponse;
@@ -61,6 +62,9 @@ public interface Deriver {
 
     /** An agent before this one looked until then, see {@link io.quorumwatch.source.scrape.reader.LookReader#resume}. */
     default void resume(Instant until, List<Verdict> standing) {}
+
+    /** Takes what an earlier agent stored of the cluster's data. It precedes {@link #resume}. */
+    default void restore(StoredPosition stored) {}
 
     /** Called once, before the first scrape, in a running agent only. */
     default void attach(ReaderContext context) {}

@@ -23,6 +23,8 @@ final class EmptyQuorum {
     /** The loss may have been intended, and no server that could prove it is left. */
     private static final Duration REPORTED_FOR = Duration.ofMinutes(15);
 
+    private static final long UNKNOWN_ZXID = Long.MAX_VALUE;
+
     /** The zxid that the ensemble had, after all servers have joined a leader with less. */
     private record Fall(long from, Instant until) {}
 
@@ -52,6 +54,7 @@ final class EmptyQuorum {
 
     private final Map<String, Server> servers = new HashMap<>();
     private @Nullable Fall fall;
+    private StoredPosition stored = StoredPosition.NONE;
 
     /** Records the zxid of a server that leads or follows. */
     void serves(String name, long zxid, boolean leads, Instant now) {
@@ -89,7 +92,7 @@ final class EmptyQuorum {
         Server leader = server(name);
         // During a known loss, the server that missed writes is the one with the original data.
         if (!lacksData() && zxid >= leader.highestZxid) {
-            fall = new Fall(Long.MAX_VALUE, now.plus(REPORTED_FOR));
+            fall = new Fall(UNKNOWN_ZXID, now.plus(REPORTED_FOR));
             findTheData(leader.lastZxid, fall);
         }
     }
@@ -115,6 +118,11 @@ final class EmptyQuorum {
     /** Whether the leader lacks data that the ensemble had. */
     boolean lacksData() {
         return fall != null || hasCopy();
+    }
+
+    /** Whether only its absence suggests that the leader lacks data. It may have been given a current copy meanwhile. */
+    boolean isLossUnproven() {
+        return fall != null && fall.from() == UNKNOWN_ZXID;
     }
 
     /** Whether the server could help to overwrite the data that another still has. That outlasts the loss of its quorum. */
@@ -143,6 +151,10 @@ final class EmptyQuorum {
         return servers.values().stream().anyMatch(each -> each.hasTheData && each.state == State.ABSENT);
     }
 
+    void restore(StoredPosition position) {
+        stored = position;
+    }
+
     /** Continues with what an earlier agent has found, because a server that does not serve reports no zxid. */
     void resume(List<Verdict> active) {
         List<String> empty = active.stream()
@@ -151,17 +163,16 @@ final class EmptyQuorum {
                 .toList();
         if (!empty.isEmpty()) {
             servers.forEach((name, server) -> {
-                server.hasTheData = !empty.contains(name);
+                server.hasTheData = !empty.contains(name) && !stored.lacking().contains(name);
                 server.servedWithoutData = !server.hasTheData;
-                server.keptRunning = !server.hasTheData;
+                server.keptRunning = empty.contains(name);
             });
             return;
         }
-        active.forEach(verdict -> StoredPosition.of(verdict)
-                .ifPresent(zxid -> servers.values().forEach(server -> {
-                    server.lastZxid = zxid;
-                    server.highestZxid = zxid;
-                })));
+        servers.values().forEach(server -> {
+            server.lastZxid = stored.position();
+            server.highestZxid = stored.position();
+        });
     }
 
     void setMembers(Collection<String> names) {

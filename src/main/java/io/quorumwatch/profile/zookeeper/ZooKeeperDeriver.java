@@ -4,6 +4,8 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.SignalNames;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.reading.Deriver;
@@ -61,7 +63,8 @@ public final class ZooKeeperDeriver implements Deriver {
             emptyQuorum.doesNotServe(name, true);
             staleLeaders.doesNotServe(name, false);
         }
-        signals.set("lacks-data", leads && emptyQuorum.lacksData() ? 1 : 0);
+        signals.set(SignalNames.LACKS_DATA, leads && emptyQuorum.lacksData() ? 1 : 0);
+        signals.set("may-lack-data", leads && emptyQuorum.isLossUnproven() ? 1 : 0);
         boolean wouldWin = emptyQuorum.wouldWinWithoutData(name);
         signals.set("endangers-data", (leads || wouldWin) && emptyQuorum.excludesAbsentServer() ? 1 : 0);
         // Its followers have the same data, and must stay stopped too.
@@ -100,6 +103,11 @@ public final class ZooKeeperDeriver implements Deriver {
         RequestFailure failure = scrape.cause();
         staleLeaders.doesNotServe(
                 scrape.member().name(), failure != null && failure.kind() == RequestFailure.Kind.REFUSED);
+    }
+
+    @Override
+    public void restore(StoredPosition stored) {
+        emptyQuorum.restore(stored);
     }
 
     @Override

@@ -143,7 +143,10 @@ final class HistoryRewritten implements Rule {
         double highest = index;
         for (MemberView follower : Followers.of(leader, reading.answeredAt(), view)) {
             CommitSeries.Point earlier = commits.of(follower.name()).before(reading.askedAt());
-            if (earlier != null && earlier.index() > index) {
+            // A follower in a later term has another leader, of which this one does not know yet.
+            boolean hasMovedOn =
+                    follower.signals().get(Signal.TERM) > reading.signals().get(Signal.TERM);
+            if (earlier != null && earlier.index() > index && !hasMovedOn) {
                 higher.add(follower.name());
                 highest = Math.max(highest, earlier.index());
             }

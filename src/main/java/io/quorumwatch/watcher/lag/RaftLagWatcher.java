@@ -31,6 +31,7 @@ public final class RaftLagWatcher extends ConcernWatcher {
                         new HistoryRewritten(plan, commits), // a commit index fell, or the leader is behind
                         new HistoryDiverging(), // two leaders both commit
                         new HistoryLost(), // a majority restarted without committed entries
+                        new LogRestarted(), // it restarted with a new log, and the same data
                         new CatchUpStuck(), // a follower is behind, and does not advance
                         new CommitFrozen(plan, commits), // there is a leader and work, but no commit
                         new ApplyStalled(), // a member does not apply what it has committed

@@ -2,7 +2,6 @@ package io.quorumwatch.watcher.rule;
 
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.Verdict;
-import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.channel.FirstRound;
 import io.quorumwatch.state.verdict.VerdictUpdate;
@@ -39,7 +38,7 @@ public final class ConcernEvaluator {
     /** Continues the verdicts of an earlier agent, and reports them without waiting for a scrape; see {@link ConcernJudge#resume}. */
     public void resume(List<Verdict> before, Instant seenUntil, Instant now) {
         judge.resume(before, seenUntil, now);
-        firstRound = before.stream().allMatch(each -> StoredPosition.of(each).isPresent()) ? firstRound : null;
+        firstRound = before.isEmpty() ? firstRound : null;
     }
 
     public ConcernJudge judge() {

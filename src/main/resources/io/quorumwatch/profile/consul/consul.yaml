@@ -4,7 +4,7 @@ extends: raft
 service: {needs: majority}
 topology: leader
 # Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
-capabilities: [forwards-to-leader, rejects-expired-ca]
+capabilities: [forwards-to-leader, rejects-expired-ca, commits-whole-log]
 terminology: {member: server}
 
 # Consul exports Prometheus metrics only if configured to, so the profile reads only the API.
@@ -124,7 +124,6 @@ conditions:
   leader-absent: {warning: 20s, page: 1m, clear-after: 10s}
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
-  history-lost: {availability: affected}
   # No signal shows heartbeats, elections or how many writes wait.
   member-hung: off
   election-fruitless: off

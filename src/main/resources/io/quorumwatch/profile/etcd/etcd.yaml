@@ -3,7 +3,7 @@
 extends: raft
 service: {needs: majority}
 version: {minimum: 3.4.0, metric: etcd_server_version, label: server_version}
-capabilities: [membership-list, directed-links, rejects-expired-ca]
+capabilities: [membership-list, directed-links, rejects-expired-ca, commits-whole-log]
 # Declares the API probes, and falls back to metrics where they are unavailable.
 deriver: {name: etcd}
 java-rules: [io.quorumwatch.profile.etcd.AlarmRules]
@@ -227,8 +227,9 @@ conditions:
   commit-frozen: {warning: 30s}
   # Only a majority can commit, so a second leader is no split brain.
   leader-multiple: {summary: "a member that is stalled or outside the cluster still claims leadership"}
-  # A deliberate restore looks the same and serves its clients.
-  history-lost: {availability: affected}
+  log-restarted:
+    remedy: If you restored it on purpose, do nothing. Otherwise find out who did, and check that --data-dir is the original directory.
+    action: {inspect: data, of: voters}
   database-full:
     availability: not_ready
     summary: "etcd rejects writes: the database has reached its quota or the NOSPACE alarm is armed"

@@ -107,6 +107,8 @@ restart:
     - mosaik_groups_raft_elections
 
 conditions:
+  # The log is in memory.
+  history-lost: off
   voter-unwatched: off
   # Without a round period nothing says how soon work is due.
   commit-frozen: {warning: 30s}

@@ -7,7 +7,7 @@ extends: raft
 # Without Replicas, the Primary writes synchronously to object storage. Only a failover needs a majority.
 service: {needs: primary}
 # Only the lines of a node's last start show whether it loaded every record.
-capabilities: [log-since-start, rejects-expired-ca]
+capabilities: [log-since-start, rejects-expired-ca, commits-whole-log]
 terminology: {member: node, leader: Primary, follower: Replica, link: replication stream, index: committed revision}
 
 roles: {all: [node], default: node, voters: [node], in-group: [node]}
@@ -310,7 +310,6 @@ conditions:
     warning: 2m
     summary: The number of nodes registered with the Elector differs from the cluster size
     description: The Elector computes the majority for an election from the registered nodes.
-  history-lost: {availability: affected}
   voter-unwatched: off
   elector-absent: on
   elector-multiple: on

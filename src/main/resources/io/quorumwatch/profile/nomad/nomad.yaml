@@ -4,7 +4,7 @@ extends: raft
 service: {needs: majority}
 topology: leader
 # Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
-capabilities: [forwards-to-leader, rejects-expired-ca]
+capabilities: [forwards-to-leader, rejects-expired-ca, commits-whole-log]
 terminology: {member: server}
 
 # Nomad's Raft gauges are refreshed every 10 s and outlive leadership by a minute, so the profile reads only the API.
@@ -126,7 +126,6 @@ conditions:
   connections-failing: {explains: [member-not-serving, client-check-failing]}
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
-  history-lost: {availability: affected}
   # No signal shows heartbeats, elections or how many writes wait.
   member-hung: off
   election-fruitless: off

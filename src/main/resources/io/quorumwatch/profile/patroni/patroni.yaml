@@ -263,6 +263,8 @@ restart-advice:
     - {signal: synchronous, message: "{member} is a synchronous standby, so commits may wait until Patroni has chosen another."}
 
 conditions:
+  # A position falls by design, as after a failover.
+  history-lost: off
   # Longer than a switchover. A failover takes up to ttl plus loop_wait.
   leader-absent: {warning: 10s, page: 45s, description: "No node runs as the primary, and no replica receives WAL."}
   leader-multiple: {warning: 3s, page: 5s, summary: "more than one node accepts writes"}

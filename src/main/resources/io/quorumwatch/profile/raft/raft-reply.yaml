@@ -25,7 +25,7 @@ parameters:
 
 identity: [{request: status, field: /id}]
 signals:
-  # The deriver has put words in lower case. An empty error is null, and so is the lifecycle of a member that is running.
+  # The deriver has put words in lower case. An empty error is null, and so is the lifecycle of a member that is running; see `running`.
   leads:
     - {request: status, field: /role, equals: leader}
     # A member that has failed or is not running may have no role to report, and does not lead then.
@@ -46,6 +46,7 @@ signals:
   proposals-pending: [{request: status, field: /pending_proposals, only-when-leading: true}]
   rounds-finalized: [{request: status, field: /finalized_rounds}]
   reply-starting: [{request: status, field: /lifecycle, equals: starting, by-one-member: true}]
+  reply-running: [{request: status, field: /running, equals: true, by-one-member: true}]
   reply-stopping: [{request: status, field: /lifecycle, equals: stopping, by-one-member: true}]
   reply-oldest-wait-seconds: [{request: status, field: /oldest_wait_seconds, by-one-member: true}]
 peers:
@@ -76,6 +77,7 @@ conditions:
   bond-missing: &peers {blind-spot: "Add `peers` to the reply, with the `id` or else the configured name of each."}
   partition: *peers
   member-lagging: {blind-spot: Add `commit_index` to the reply.}
+  history-lost: {availability: affected, blind-spot: "Add `role`, `commit_index` and `lifecycle` to the reply."}
   history-diverging: {blind-spot: Add `role` and `commit_index` to the reply.}
   apply-stalled:
     blind-spot: Add `commit_index` and `applied_index` to the reply.

@@ -18,6 +18,8 @@ conditions:
   voter-unwatched: {clear-after: 5s}
   history-rewritten: on
   history-diverging: on
+  # A deliberate restore looks the same and serves its clients.
+  history-lost: {availability: affected}
   member-lagging: on
   catch-up-stuck: on
   commit-frozen: on

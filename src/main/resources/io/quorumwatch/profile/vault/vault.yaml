@@ -5,7 +5,7 @@ service: {needs: majority}
 topology: leader
 # Readiness: an unsealed node is usable while requests through it reach a working leader, even if its own log lags.
 # Despite its name, raft_committed_index is the last entry in the node's log.
-capabilities: [forwards-to-leader, uncommitted-index]
+capabilities: [forwards-to-leader, uncommitted-index, commits-whole-log]
 terminology: {member: node, leader: Vault leader, follower: standby}
 roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
 deriver: {name: vault}
@@ -169,7 +169,6 @@ conditions:
   leader-absent: {warning: 20s, page: 1m, clear-after: 10s}
   # Followers forward requests to the leader, so lag alone is not urgent. catch-up-stuck pages sooner.
   member-lagging: {page: 5m}
-  history-lost: {availability: affected}
   # No signal shows heartbeats, elections or how many writes wait.
   member-hung: off
   election-fruitless: off

@@ -5,6 +5,7 @@ headlines:
   empty-leader: "{subjects} {has} started a new {term:cluster} without the data"
   empty-leader.stopped: "{subjects} served without the data, and {is} no longer responding"
   history-lost: "{subjects} was elected without data that the {term:cluster} had"
+  history-lost.may-lack-data: "{subjects} was elected after it missed writes, and may lack data that the {term:cluster} had"
 
 causes:
   split-brain:

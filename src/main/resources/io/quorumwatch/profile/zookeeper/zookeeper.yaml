@@ -62,6 +62,8 @@ signals:
   zxid: [{request: state, field: /server_stats/last_processed_zxid}]
   # It leads without data that another server had.
   lacks-data: [{metrics: [last_processed_zxid], how: derived}]
+  # It missed writes before it led, and only a copy from another server can have given it those.
+  may-lack-data: [{metrics: [last_processed_zxid], how: derived}]
   # It leads or follows without that data, and the other server runs.
   endangers-data: [{metrics: [last_processed_zxid], how: derived}]
   excludes-data: [{metrics: [last_processed_zxid], how: derived}]
@@ -126,6 +128,8 @@ restart-advice:
       message: The agent could not read the voting weights, and counts all votes equally. If zoo.cfg has weight or group lines, check yourself that a quorum remains.
 
 conditions:
+  # zxid-regressed reports it.
+  history-lost: off
   # No signal shows heartbeats, elections or waiting writes.
   member-hung: off
   election-fruitless: off
@@ -162,7 +166,7 @@ rules:
     above: 0
     for: {page: 10s, clear-after: 5s}
     blind-spot: none
-    summary: "{member} was elected without data that the ensemble had"
+    summary: "{member} may lack data that the ensemble had"
     description: >-
       The leader's zxid has fallen. The condition lasts while a server that had more has not joined, and otherwise until the old zxid is
       reached or for 15 minutes. Its end does not mean that the data is back.

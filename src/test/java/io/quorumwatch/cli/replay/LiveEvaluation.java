@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 
@@ -109,7 +110,7 @@ final class LiveEvaluation implements AutoCloseable {
             bus.<HealthReport>localConsumer(
                     Addresses.HEALTH, message -> results.health().add(HealthChange.of(message.body(), plan.watched())));
             List<WatchPlan> plans = List.of(plan);
-            return Future.all(health.watch(plans), incidents.watch(plans), watchers.watch(plans));
+            return Future.all(health.watch(plans), incidents.watch(plans), watchers.watch(plans, Map.of()));
         });
     }
 

@@ -43,8 +43,8 @@ public final class ModelEvaluation {
         agent = new ReplayedAgent(
                 List.of(plan), List.of(), new ReplayedAgent.Listeners(messages, null, null, null), now);
         Optional.ofNullable(resolved).ifPresent(agent::resume);
-        cluster.resume(seed);
-        agent.resume(seed, now);
+        cluster.resume(seed, null);
+        agent.resume(seed, null, now);
         Optional.ofNullable(memory(now).open()).ifPresent(open -> messages.accept(open.in(IncidentState.CHANGED)));
     }
 

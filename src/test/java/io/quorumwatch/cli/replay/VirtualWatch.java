@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
@@ -148,11 +149,12 @@ class VirtualWatch {
     /** The same after a downtime, in which nothing is evaluated. */
     void agentRestartsAt(Instant start) {
         ClusterMemory memory = agent.memory(config.name(), now);
+        StoredPosition stored = clusterState().ledger().toStore();
         now = start.isAfter(now) ? start : now;
         cluster = begun();
-        cluster.resume(memory);
+        cluster.resume(memory, stored);
         agent = newAgent();
-        agent.resume(memory, now);
+        agent.resume(memory, stored, now);
         verdicts.clear();
     }
 

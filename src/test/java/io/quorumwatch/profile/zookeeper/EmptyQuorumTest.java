@@ -177,7 +177,8 @@ class EmptyQuorumTest {
     void aRestartedAgentComparesTheLeaderWithTheStoredZxid(long epoch, boolean lost) {
         EmptyQuorum resumed = new EmptyQuorum();
         resumed.setMembers(List.of("a", "b", "c"));
-        resumed.resume(List.of(StoredPosition.verdict("zk", 2 * EPOCH + 100, NOW)));
+        resumed.restore(new StoredPosition("zxid", 2 * EPOCH + 100, true, 2, List.of()));
+        resumed.resume(List.of());
 
         resumed.serves("a", epoch * EPOCH, true, NOW);
 
@@ -193,9 +194,34 @@ class EmptyQuorumTest {
         assertThat(resumed.wouldWinWithoutData("a")).isTrue();
     }
 
+    @ParameterizedTest
+    @CsvSource({"a b c, false", "a b, true"})
+    void aStoppedServerThatHadJoinedIsNoLastCopyAfterTheAgentsRestart(String joined, boolean lastCopy) {
+        EmptyQuorum resumed = resumedWithEmptyLeader(joined.split(" "));
+
+        resumed.serves("a", EPOCH, true, NOW);
+        resumed.serves("b", EPOCH, false, NOW);
+        resumed.doesNotServe("c", false);
+
+        assertThat(resumed.excludesAbsentServer()).isEqualTo(lastCopy);
+    }
+
+    @Test
+    void onlyAFallenZxidProvesALoss() {
+        quorum.leadsWithOlderData("a", 3 * EPOCH, NOW);
+        assertThat(quorum.isLossUnproven()).isTrue();
+
+        EmptyQuorum emptied = new EmptyQuorum();
+        emptied.serves("a", 2 * EPOCH, true, NOW);
+        emptied.serves("a", EPOCH, true, NOW);
+        assertThat(emptied.lacksData()).isTrue();
+        assertThat(emptied.isLossUnproven()).isFalse();
+    }
+
     /** An earlier agent had found that a leads without the data. */
-    private static EmptyQuorum resumedWithEmptyLeader() {
+    private static EmptyQuorum resumedWithEmptyLeader(String... joined) {
         EmptyQuorum resumed = new EmptyQuorum();
+        resumed.restore(StoredPosition.NONE.withLacking(List.of(joined)));
         resumed.setMembers(List.of("a", "b", "c"));
         resumed.resume(List.of(new Verdict(
                 "zk",

@@ -1,6 +1,7 @@
 package io.quorumwatch.watcher.lag;
 
 import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
+import static io.quorumwatch.catalogue.Condition.LOG_RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.ScrapeFailure;
@@ -8,8 +9,10 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.watcher.rule.Scene;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +26,11 @@ class HistoryLostTest {
 
     @BeforeEach
     void muchIsCommitted() {
+        watchAs("consul");
+    }
+
+    private void watchAs(String profile) {
+        scene.useRulesOf(profile);
         scene.all(actor -> actor.commitIndex(50_000));
         scene.run(10);
     }
@@ -164,7 +172,7 @@ class HistoryLostTest {
     @CsvSource({"1, 8, FIRING", "39990, 50000, OK", "40000, 50010, OK", "40000, 8, OK"})
     void aRestartedAgentComparesWithTheStoredRevision(int revision, int index, VerdictState expected) {
         scene.useRulesOf("etcd");
-        scene.agentRestartsWithPosition(40_000);
+        scene.agentRestartsWithPosition(new StoredPosition("", 40_000, false, 0, List.of()));
         scene.all(actor -> actor.says(Signal.REVISION, revision));
 
         comeBackWith(index, 1, 2, 3);
@@ -172,10 +180,127 @@ class HistoryLostTest {
         scene.expect(HISTORY_LOST, expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"39999, FIRING", "40000, OK", "1000040000, OK"})
+    void anyFallOfACommittedRevisionCountsAfterTheAgentWasDown(int revision, VerdictState expected) {
+        scene.useRulesOf("etcd");
+        scene.agentRestartsWithPosition(new StoredPosition("revision", 40_000, true, 2, List.of()));
+        scene.all(actor -> actor.says(Signal.REVISION, revision));
+
+        comeBackWith(8, 1, 2, 3);
+
+        scene.expect(HISTORY_LOST, expected);
+        scene.expect(LOG_RESTARTED, VerdictState.OK);
+    }
+
+    @Test
+    void aLeaderThatStillAppliesItsLogHasLostNothing() {
+        scene.useRulesOf("etcd");
+        scene.agentRestartsWithPosition(new StoredPosition("revision", 40_000, true, 2, List.of()));
+        scene.all(actor -> actor.says(Signal.REVISION, 39_000));
+        scene.all(actor -> actor.says(Signal.APPLIED_INDEX, 49_000));
+        comeBackWith(50_010, 1, 2, 3);
+        scene.run(120);
+        scene.expectUnknown(HISTORY_LOST, null, "no-commit-yet");
+
+        scene.all(actor -> actor.says(Signal.REVISION, 40_000));
+        scene.all(actor -> actor.says(Signal.APPLIED_INDEX, 50_010));
+        scene.run(5);
+
+        staysQuiet();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"49000, FIRING", "50010, OK"})
+    void anyFallOfACommittedIndexCountsAfterTheAgentWasDown(int index, VerdictState expected) {
+        scene.agentRestartsWithPosition(new StoredPosition("commit-index", 50_010, true, 2, List.of()));
+
+        comeBackWith(index, 1, 2, 3);
+
+        scene.expect(HISTORY_LOST, expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40000, OK, FIRING", "39999, FIRING, OK", "40001, FIRING, OK"})
+    void aRestoreToExactlyTheSameRevisionOnlyWarns(int revision, VerdictState page, VerdictState warning) {
+        scene.all(actor -> actor.says(Signal.REVISION, 40_000));
+        watchAs("etcd");
+
+        scene.all(actor -> actor.says(Signal.REVISION, revision));
+        comeBackWith(8, 1, 2, 3);
+        scene.all(actor -> actor.says(Signal.REVISION, revision + 50));
+        scene.run(5);
+
+        scene.expect(HISTORY_LOST, page);
+        scene.expect(LOG_RESTARTED, warning);
+    }
+
+    @Test
+    void aLossAfterSuchARestorePages() {
+        aRestoreToExactlyTheSameRevisionOnlyWarns(40_000, VerdictState.OK, VerdictState.FIRING);
+        scene.run(120);
+
+        scene.all(actor -> actor.says(Signal.REVISION, 40_000));
+        comeBackWith(8, 1, 2, 3);
+
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @Test
+    void aRestoreToTheRevisionOfAStoppedMemberPages() {
+        scene.all(actor -> actor.says(Signal.REVISION, 30_000));
+        watchAs("etcd");
+        scene.actor(1).fails(ScrapeFailure.REFUSED);
+        scene.actor(2).leads();
+        scene.all(actor -> actor.says(Signal.REVISION, 40_000));
+        scene.run(10);
+
+        scene.all(actor -> actor.says(Signal.REVISION, 30_000));
+        scene.actor(2).follows();
+        scene.actor(1).answers();
+        comeBackWith(8, 1, 2, 3);
+
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    /** In some libraries the commit index rises with the replay, as it does with new writes to an empty log. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, false, FIRING",
+        "7, false, FIRING",
+        "8, true, FIRING",
+        "NaN, true, FIRING",
+        "8, false, UNKNOWN",
+        "NaN, false, UNKNOWN"
+    })
+    void anApplicationsGroupPagesIfItsTermIsNotNewOrItSaysThatItRuns(double term, boolean runs, VerdictState expected) {
+        scene.all(actor -> actor.says(Signal.TERM, 7));
+        watchAs("raft");
+
+        scene.all(actor -> actor.says(Signal.TERM, term));
+        scene.all(actor -> actor.says("reply-running", runs ? 1 : 0));
+        comeBackWith(8, 1, 2, 3);
+        scene.run(300);
+
+        scene.expect(HISTORY_LOST, expected);
+    }
+
+    @Test
+    void aLaterElectionDoesNotTakeBackTheLossOfAnApplicationsGroup() {
+        anApplicationsGroupPagesIfItsTermIsNotNewOrItSaysThatItRuns(7, false, VerdictState.FIRING);
+
+        scene.all(actor -> actor.says(Signal.TERM, 8));
+        scene.actor(1).follows();
+        scene.actor(2).leads();
+        scene.run(60);
+
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
     @Test
     void membersThatAreFirstSeenAfterThatReportDoNotRenewIt() {
         scene.useRulesOf("etcd");
-        scene.agentRestartsWithPosition(40_000);
+        scene.agentRestartsWithPosition(new StoredPosition("", 40_000, false, 0, List.of()));
         scene.all(actor -> actor.says(Signal.REVISION, 1));
         scene.actor(2).fails(ScrapeFailure.REFUSED);
         scene.actor(3).fails(ScrapeFailure.REFUSED);

@@ -161,7 +161,7 @@ class ConcernWatcherVertxTest {
 
     /** Its context has done what was asked of it before, and what it said has been heard. */
     private void judged() throws Exception {
-        Waiting.await(tracker.watch(List.of(plan)));
+        Waiting.await(tracker.watch(List.of(plan), Map.of()));
         assertThat(timer.watch(List.of(plan)).await(Waiting.SECONDS, TimeUnit.SECONDS))
                 .isNull();
         LocalChannel.UPDATES

@@ -5,10 +5,12 @@ import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.profile.concern.ConcernRules;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.data.DataLedger;
 import io.quorumwatch.watcher.Watchers;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,6 +38,11 @@ public final class JudgePanel {
 
     /** Goes on where an agent before this one stopped, see {@link ConcernJudge#resume}. */
     public void resume(List<Verdict> standing, Instant seenUntil, Instant now) {
+        resume(null, standing, seenUntil, now);
+    }
+
+    void resume(StoredPosition stored, List<Verdict> standing, Instant seenUntil, Instant now) {
+        state = state.withPlan(state.plan(), DataLedger.restored(stored, standing, now));
         judges.forEach(judge -> judge.resume(standing, seenUntil, now));
     }
 

@@ -78,7 +78,7 @@ public final class Scene {
         private double activity = 1000;
         private double commitsPerSecond = 1;
         private double roundsPerSecond = 1.0 / 3;
-        private final Map<Signal, Double> others = new HashMap<>();
+        private final Map<String, Double> others = new HashMap<>();
         private final Map<String, Boolean> links = new HashMap<>();
         private @Nullable String identity;
 
@@ -193,6 +193,10 @@ public final class Scene {
         }
 
         public void says(Signal signal, double value) {
+            says(signal.word(), value);
+        }
+
+        public void says(String signal, double value) {
             others.put(signal, value);
         }
 
@@ -326,9 +330,9 @@ public final class Scene {
     }
 
     /** Restarts the agent with this position in its status history. */
-    public void agentRestartsWithPosition(long position) {
+    public void agentRestartsWithPosition(StoredPosition position) {
         agentRestarts();
-        panel.resume(List.of(StoredPosition.verdict(plan.watched(), position, now)), now, now);
+        panel.resume(position, List.of(), now, now);
     }
 
     /** The judges say again what stands, with the present figures. */

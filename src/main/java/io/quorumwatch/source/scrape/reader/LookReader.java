@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape.reader;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.source.exposition.ExpositionLimits;
@@ -34,6 +35,9 @@ public interface LookReader {
      * @param standing what was true in the cluster, see {@link io.quorumwatch.bus.Verdict}
      */
     default void resume(Instant until, List<Verdict> standing) {}
+
+    /** Takes what an earlier agent stored of the cluster's data. It precedes {@link #resume}. */
+    default void restore(StoredPosition stored) {}
 
     /** Called once, before the first scrape, in a running agent only. */
     default void attach(ReaderContext context) {}
