@@ -228,10 +228,7 @@ final class PostgresCheck implements Check {
 
     private Future<CheckResult> write(CheckRun run, ConnectOptions to, @Nullable ClientSSLOptions ssl) {
         return run.password()
-                .compose(password -> run.connect(
-                                to,
-                                at -> PostgresSession.open(run, at, settings(run, password, ssl)),
-                                PostgresSession::close)
+                .compose(password -> PostgresSession.open(run, to, settings(run, password, ssl))
                         .compose(session -> session.connection()
                                 .compose(connection -> commit(run, connection, ssl))
                                 .andThen(ended -> {

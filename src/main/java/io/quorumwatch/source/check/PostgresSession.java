@@ -11,6 +11,8 @@ import io.vertx.sqlclient.Pool;
 import io.vertx.sqlclient.SqlConnection;
 import java.io.IOException;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * A login at one address of a PostgreSQL server.
@@ -19,8 +21,26 @@ import java.nio.channels.UnsupportedAddressTypeException;
  */
 record PostgresSession(Pool pool, Future<SqlConnection> connection) {
 
-    /** Fails only if the server was not reached. */
+    /**
+     * Races the server's addresses. A refused login waits for the first attempt, which may be slow or hang at an address where the server
+     * admits the agent.
+     */
     static Future<PostgresSession> open(CheckRun run, ConnectOptions to, PgConnectOptions settings) {
+        List<Future<PostgresSession>> attempts = new ArrayList<>();
+        return run.connect(
+                to,
+                at -> {
+                    Future<PostgresSession> attempt = openAt(run, at, settings);
+                    attempts.add(attempt);
+                    return attempt.compose(session -> session.connection.succeeded()
+                            ? attempt
+                            : attempts.get(0).transform(firstEnded -> attempt));
+                },
+                PostgresSession::close);
+    }
+
+    /** Fails only if the server was not reached. */
+    private static Future<PostgresSession> openAt(CheckRun run, ConnectOptions to, PgConnectOptions settings) {
         NetClientOptions transport = new NetClientOptions()
                 .setProxyOptions(to.getProxyOptions())
                 .setConnectTimeout(to.getTimeout())

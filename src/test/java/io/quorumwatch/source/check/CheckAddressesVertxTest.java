@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.ClientCheck.Fault;
 import io.quorumwatch.internal.VertxInternals;
+import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.testing.OneCheck;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -129,6 +130,14 @@ class CheckAddressesVertxTest {
 
         assertThat(postgres("write", "disable", "member.test:" + port).fault()).isEqualTo(Fault.CONNECTION_LIMIT);
         assertThat(received).containsExactly(FIRST);
+    }
+
+    @Test
+    void aRefusedLoginAtAnotherAddressDoesNotHideOneThatHangs() {
+        int port = listen(SECOND, 0, socket -> refuseLogin(socket, false));
+        var unused = listen(FIRST, port, NetSocket::pause);
+
+        assertThat(postgres("write", "disable", "member.test:" + port)).matches(CheckFailure::timedOut);
     }
 
     @ParameterizedTest
