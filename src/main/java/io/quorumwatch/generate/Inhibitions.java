@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
 import io.quorumwatch.config.alerting.AlertLabels;
+import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.notify.AlertText;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -24,7 +25,7 @@ public final class Inhibitions {
             - The agent's %s alert inhibits the Prometheus alerts for the same cluster and audience.
               They still notify if the agent cannot reach Alertmanager. Only its outage alert inhibits QuorumwatchClusterNotReady.
             - If two agents report different severities for a condition, the higher one inhibits the lower.
-            - An outage or an incident across clusters inhibits a cluster's other pages, but not critical alerts.
+            - An outage or an incident across clusters inhibits a cluster's other pages, but not critical alerts or risks to data.
             """.replace("%s", AlertText.ALERT_NAME);
 
     private static final String DIRECT = "alertname = " + AlertText.ALERT_NAME;
@@ -72,6 +73,7 @@ public final class Inhibitions {
 
         List<String> broad = List.of(outage, Condition.UNIVERSE_INCIDENT.key());
         Set<String> exempt = new TreeSet<>(broad);
+        exempt.addAll(risksToData());
         if (paging.size() == 1) {
             // The label does not tell critical alerts from pages.
             exempt.addAll(criticalConditions());
@@ -91,6 +93,15 @@ public final class Inhibitions {
                 .flatMap(set -> set.plan().catalogue().conditions().stream())
                 .filter(condition -> condition.loudest() == Severity.CRITICAL)
                 .map(ConditionSpec::key)
+                .toList();
+    }
+
+    /** A rule cannot tell whether such a condition is the reason for the outage, or came after its page. */
+    private List<String> risksToData() {
+        return scope.ruleSets().stream()
+                .flatMap(set -> set.plan().catalogue().conditions().stream()
+                        .map(ConditionSpec::key)
+                        .filter(key -> LongerWaits.risksData(set.plan(), key)))
                 .toList();
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param content the incident, reduced to the conditions that this alert reports; resolved if the alert should be closed
  * @param labels the cluster's labels, kept so that a removed cluster's resolution is routed like its page
  * @param shared the agent's labels when the alert opened. They are part of its identity, so it keeps them to its end
- * @param reasons what its page has woken a person for, at a receiver that notifies only of new keys
+ * @param reasons what its page has woken a person for. An outage alert, and any alert at Alertmanager, keeps only the risks to data
  * @param revision increases with every change that needs a notification
  * @param firedAt the time of the incident change behind the latest firing revision
  */

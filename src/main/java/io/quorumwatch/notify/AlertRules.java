@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,10 +26,14 @@ import org.jspecify.annotations.Nullable;
  * Derives a receiver's alert from an incident: routes it, and reduces it to the conditions that the receiver should know. Pure.
  *
  * @param outageApart whether the incident's outage has an alert of its own at this receiver
- * @param outageOpen whether that alert is open. A window does not end it, so it still reports on-call's conditions
+ * @param openOutage that alert, if it is open. A window does not end it, so it still reports on-call's conditions
  */
 public record AlertRules(
-        Receiver receiver, Incident incident, ClusterContext context, boolean outageApart, boolean outageOpen) {
+        Receiver receiver,
+        Incident incident,
+        ClusterContext context,
+        boolean outageApart,
+        @Nullable Alert openOutage) {
 
     private static final Comparator<IncidentCondition> MOST_SEVERE_FIRST =
             Comparator.comparing(IncidentCondition::severity).reversed();
@@ -54,7 +59,11 @@ public record AlertRules(
                 // A fall in severity would be a new alert for Alertmanager, and notify again.
                 severity = open.severity();
             }
-            return firing(previous, content(severity, conditions), open == null);
+            Alert next = firing(previous, content(severity, conditions), open == null);
+            return channel.outage()
+                    ? next.withReasons(
+                            PageReasons.NONE.triggered(null, List.of()).addingRisks(risksOfOutagePage()))
+                    : next;
         }
         if (incident.resolved()) {
             Resolution resolution = resolution();
@@ -102,19 +111,18 @@ public record AlertRules(
         if (channel.outage() && !reportsOutage(open)) {
             return List.of();
         }
+        Predicate<IncidentCondition> leftToOutage = channel.equals(Channel.ON_CALL) ? belongsToOutage() : each -> false;
         List<IncidentCondition> conditions = new ArrayList<>();
         for (IncidentCondition each : incident.conditions()) {
             if (!each.firing() || !channel.includes(context.conditions().audience(each))) {
                 continue;
             }
-            if (channel.equals(Channel.ON_CALL)
-                    && belongsToOutage(each)
-                    && (open == null || !open.severity().pages() || !reports(open, each))) {
+            if (leftToOutage.test(each) && (open == null || !open.severity().pages() || !reports(open, each))) {
                 continue;
             }
             if (each.heldBackBy() == HeldBackBy.UNIVERSE_INCIDENT) {
                 conditions.add(atMost(Severity.WARNING, each));
-            } else if (each.unplanned() && !(channel.equals(Channel.ON_CALL) && belongsToOutage(each))) {
+            } else if (each.unplanned() && !leftToOutage.test(each)) {
                 conditions.add(each);
             } else if (open != null && continues(open, each)) {
                 conditions.add(atMost(open.severity(), each));
@@ -132,11 +140,20 @@ public record AlertRules(
                         || Objects.requireNonNull(Outages.conditionOf(incident)).unplanned());
     }
 
-    /** The outage alert reports all of on-call's conditions, and those that are ending after it. They only keep an earlier page open. */
-    private boolean belongsToOutage(IncidentCondition condition) {
-        boolean ending = condition.recovering() && condition.severity().pages();
-        boolean reported = reportsOutage(null) || (outageOpen && outageApart && Outages.pages(incident));
-        return reported || (outageApart && (ending || Outages.isOutage(condition)));
+    /**
+     * The outage alert stands for all of on-call's conditions but a {@linkplain DataRisks new risk to data}, and for those that are ending
+     * after it. They only keep an earlier page open.
+     */
+    private Predicate<IncidentCondition> belongsToOutage() {
+        if (reportsOutage(openOutage)) {
+            Set<String> newRisks = DataRisks.beyond(risksOfOutagePage(), incident, context.conditions());
+            return each -> !newRisks.contains(each.condition());
+        }
+        return each -> outageApart && ((each.recovering() && each.severity().pages()) || Outages.isOutage(each));
+    }
+
+    private Set<String> risksOfOutagePage() {
+        return DataRisks.ofOutagePage(incident, openOutage, context.conditions());
     }
 
     /** A maintenance window neither ends nor escalates an open alert. An outage may show as another condition meanwhile. */

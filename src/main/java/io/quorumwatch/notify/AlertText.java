@@ -86,6 +86,9 @@ public final class AlertText {
         if (faultStart != null) {
             labels.put("fault_start", faultStart.toString());
         }
+        if (!dataRisk(alert).isEmpty()) {
+            labels.put("data_risk", dataRisk(alert));
+        }
         if (alert.episodeLabel()) {
             labels.put("alert_episode", episode(alert));
         }
@@ -99,14 +102,20 @@ public final class AlertText {
 
     /**
      * A silence matches every alert that has its labels, whatever other labels that alert has. This one is on every alert, and differs
-     * wherever {@code outage}, {@code outage_start} or {@code fault_start} does, so a silence covers no worse alert that follows.
+     * wherever {@code outage}, {@code outage_start}, {@code fault_start} or {@code data_risk} does, so a silence covers no worse alert that follows.
      */
     private static String episode(Alert alert) {
         Instant outageStart = alert.outageStart();
         Instant faultStart = alert.faultStart();
         return (alert.outage() ? "outage" : "fault")
                 + (outageStart == null ? "" : "-" + outageStart.getEpochSecond())
-                + (faultStart == null ? "" : "-worse-" + faultStart.getEpochSecond());
+                + (faultStart == null ? "" : "-worse-" + faultStart.getEpochSecond())
+                + (dataRisk(alert).isEmpty() ? "" : "-" + dataRisk(alert));
+    }
+
+    /** A route that groups by this wakes a person who has acknowledged the earlier page. An outage's alert has a group of its own. */
+    private static String dataRisk(Alert alert) {
+        return alert.outage() ? "" : String.join(",", alert.reasons().risks());
     }
 
     public static SortedMap<String, String> annotations(Alert alert, ClusterContext context) {

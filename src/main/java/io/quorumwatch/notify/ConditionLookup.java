@@ -13,6 +13,7 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.CauseGuide;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -48,6 +49,15 @@ public record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
     boolean mayFollowFromStop(IncidentCondition condition) {
         CauseSpec stopped = plan == null ? null : Runbook.of(plan.catalogue()).cause(Cause.MEMBER_STOPPED);
         return stopped != null && stopped.explains().contains(condition.condition());
+    }
+
+    /** Whether the conditions are the same, or signs of the same risk to data, such as a split brain. */
+    boolean areOneRisk(String condition, String other) {
+        return condition.equals(other)
+                || (plan != null
+                        && Runbook.of(plan.catalogue()).causes().stream()
+                                .anyMatch(each ->
+                                        each.dataAtRisk() && each.when().containsAll(List.of(condition, other))));
     }
 
     /** Whether the generated runbook lists the cause, which it does if an enabled condition can lead to it. */

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * One condition of a page, and the rule for whether it is a new reason to wake a person. Pure.
  *
  * <p>Only conditions that the receiver's {@code min-severity} admits count. A reason adds no alert if the page has already reported it, or has
- * reported its condition on another member in the last 10 s, or while an outage alert reports it.
+ * reported its condition on another member in the last 10 s, or while an outage alert stands for it.
  *
  * @param causes those that explain it. A guess counts, because a partition is rarely proven and has many symptoms that page
  * @param members those that it shows to have failed

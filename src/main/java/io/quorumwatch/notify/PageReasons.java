@@ -4,6 +4,8 @@ import io.quorumwatch.bus.IncidentCondition;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -69,6 +71,19 @@ public record PageReasons(
 
     public PageReasons adding(Collection<String> traits) {
         return new PageReasons(Stream.concat(sent.stream(), traits.stream()).collect(Collectors.toSet()), keys, key);
+    }
+
+    /** Takes these conditions as reported risks to data. */
+    public PageReasons addingRisks(Set<String> conditions) {
+        return adding(conditions.stream().map(Statement.DATA::key).toList());
+    }
+
+    /** Returns the conditions that were reported as risks to data. */
+    SortedSet<String> risks() {
+        return sent.stream()
+                .filter(each -> Statement.kindOf(each) == Statement.DATA)
+                .map(Statement::subjectOf)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Notes that this key must be resolved. */

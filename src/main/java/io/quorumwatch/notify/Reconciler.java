@@ -34,8 +34,8 @@ final class Reconciler {
         Outage outage = Outage.of(incident);
         boolean outageApart =
                 outage != null && channels.contains(Channel.OUTAGE) && !isInOnCallAlert(outage, context.alias());
-        boolean outageOpen = openAlert(table.get(context.alias(), Channel.OUTAGE.key())) != null;
-        AlertRules rules = new AlertRules(receiver, incident, context, outageApart, outageOpen);
+        Alert openOutage = openAlert(table.get(context.alias(), Channel.OUTAGE.key()));
+        AlertRules rules = new AlertRules(receiver, incident, context, outageApart, openOutage);
         for (Channel channel : channels) {
             adoptFromFleet(rules, channel);
             reconcile(rules, channel, heldUntilNanos);
@@ -45,7 +45,7 @@ final class Reconciler {
 
     /** Adds alerts that may be open at the receiver without a record, so that the next update resolves or repeats them. */
     void assumeOpen(Incident incident, ClusterContext context, List<Channel> audiences) {
-        AlertRules rules = new AlertRules(receiver, incident, context, false, false);
+        AlertRules rules = new AlertRules(receiver, incident, context, false, null);
         for (Channel each : audiences) {
             Channel channel = channels.contains(Channel.INCIDENT) ? Channel.INCIDENT : each;
             String slot = slot(channel, incident);

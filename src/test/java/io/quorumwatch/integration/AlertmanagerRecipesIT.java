@@ -4,6 +4,7 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.generate.Inhibitions;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.testing.MockReceiver;
 import io.quorumwatch.testing.Pods;
@@ -129,12 +130,40 @@ class AlertmanagerRecipesIT {
         }
     }
 
+    @Test
+    void theGeneratedInhibitionsLetAnOutageMuteAPageButNoRiskToData() throws Exception {
+        try (AlertmanagerServer alertmanager =
+                AlertmanagerServer.start(AlertmanagerServer.CONFIGURATION + Inhibitions.yaml())) {
+            JsonArray alerts = new JsonArray();
+            for (String condition : List.of("cluster-not-ready", "crash-loop", "history-lost", "zxid-regressed")) {
+                JsonObject labels = JsonObject.of("alertname", "Quorumwatch-" + condition, "condition", condition)
+                        .mergeIn(JsonObject.of("watched", "kv", "audience", "on-call", "severity", "page"));
+                alerts.add(JsonObject.of("labels", labels));
+            }
+            post(alertmanager, alerts);
+
+            Eventually.passes(
+                    "only the crash loop is muted",
+                    Waiting.LIMIT,
+                    () -> assertThat(alertmanager.alerts())
+                            .hasSize(alerts.size())
+                            .filteredOn(
+                                    alert -> !alert.at("/status/inhibitedBy").isEmpty())
+                            .extracting(alert -> alert.at("/labels/condition").asText())
+                            .containsExactly("crash-loop"));
+        }
+    }
+
     /** Brings the end of the stopped agent's alerts forward, and changes nothing else in them. */
     private void expireAlerts(AlertmanagerServer alertmanager) throws Exception {
         JsonArray alerts = new JsonArray();
         alertmanager
                 .alerts()
                 .forEach(alert -> alerts.add(new JsonObject(alert.toString()).put("endsAt", Instant.now())));
+        post(alertmanager, alerts);
+    }
+
+    private static void post(AlertmanagerServer alertmanager, JsonArray alerts) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(alertmanager.address().resolve("/api/v2/alerts"))
                 .header("Content-Type", "application/json")
                 .timeout(Waiting.LIMIT)

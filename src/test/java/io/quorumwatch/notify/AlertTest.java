@@ -99,7 +99,7 @@ class AlertTest {
                 incident,
                 context,
                 false,
-                false);
+                null);
         return Stream.of(Audience.values())
                 .flatMap(audience -> Stream.ofNullable(rules.next(Channel.of(audience), null)))
                 .map(alert -> new Rendered(AlertText.labels(alert), AlertText.annotations(alert, context)))

@@ -39,7 +39,7 @@ class DeliveryFileTest {
                                 .withLabels(Map.of("team", "storage"))
                                 .withShared(new AlertLabels(Map.of("site", "eu"), null, Map.of("page", "P1"))),
                         false,
-                        false)
+                        null)
                 .next(Channel.ON_CALL, null);
         return new StoredAlert(
                 receiver.key(), receiver.source(), "on-call", alert, delivered, true, "0123", false, Trouble.START);

@@ -147,6 +147,7 @@ final class ModelAgent implements LocalMonitor {
                     world.showsLesserPage(cluster, this),
                     world.showsSecondReason(cluster, this),
                     world.showsWarning(cluster),
+                    world.showsRisk(cluster),
                     notifier.wall());
 
             if (fleet == null) {

@@ -56,6 +56,7 @@ final class ModelWatch {
     private static final Topic LESSER_PAGE = new Topic("crash-loop", "m2");
     private static final Topic SECOND_REASON = new Topic("crash-loop", "m1");
     private static final Topic WARNING = new Topic("certificate-expiring", "m2");
+    private static final Topic RISK = new Topic("history-lost", null);
 
     private final String cluster;
     private final Instant readyAt;
@@ -85,7 +86,7 @@ final class ModelWatch {
     }
 
     /** Evaluates one second, and returns whether the observation has changed. */
-    boolean evaluate(Sight seen, boolean lesserPage, boolean secondReason, boolean warning, Instant now) {
+    boolean evaluate(Sight seen, boolean lesserPage, boolean secondReason, boolean warning, boolean risk, Instant now) {
         if (now.isBefore(readyAt)) {
             return false;
         }
@@ -105,6 +106,8 @@ final class ModelWatch {
         track(LESSER_PAGE, lesserPage && seen != Sight.UNSEEN, Severity.PAGE, PENDING_SECONDS, now);
         track(SECOND_REASON, secondReason && seen != Sight.UNSEEN, Severity.PAGE, PENDING_SECONDS, now);
         track(WARNING, warning && seen != Sight.UNSEEN, Severity.WARNING, PENDING_SECONDS, now);
+        // A risk that begins with an outage fires with it, as if it were the reason.
+        track(RISK, risk && seen != Sight.UNSEEN, Severity.PAGE, OUTAGE_PENDING_SECONDS, now);
         int pending = seen == Sight.UNSEEN ? UNSEEN_PENDING_SECONDS : OUTAGE_PENDING_SECONDS;
         track(OUTAGE, seen != Sight.SERVING, Severity.PAGE, pending, now);
         trackOutage(now);

@@ -117,6 +117,7 @@ final class OnCallPerson {
                 alert.cluster(),
                 labels.getString("audience"),
                 labels.getString("outage", ""),
-                labels.getString("outage_start", ""));
+                labels.getString("outage_start", ""),
+                labels.getString("data_risk", ""));
     }
 }

@@ -147,6 +147,17 @@ final class PagingPromises {
         }
     }
 
+    /** The person has acknowledged the outage's page and every earlier one, and may have silenced them too. */
+    void checkNewRisk(String cluster, Instant since) {
+        for (ModelReceiver pager : world.working()) {
+            if (wakesThePerson(pager)) {
+                long wakeUps = wakeUps(pager, cluster, since).size();
+                check(wakeUps == 1, cluster, "the risk to data woke " + wakeUps + " times through " + pager);
+                check(pages(pager, cluster).anyMatch(PagingPromises::isOutage), cluster, "the outage was closed");
+            }
+        }
+    }
+
     /** The person is woken at most this often through the pager. */
     void checkWakeUps(ModelReceiver pager, String cluster, Instant since, int max) {
         int wakeUps = wakeUps(pager, cluster, since).size();

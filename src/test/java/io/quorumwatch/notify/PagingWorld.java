@@ -91,6 +91,7 @@ final class PagingWorld {
     private final Set<String> lesser = new HashSet<>();
     private final Set<String> second = new HashSet<>();
     private final Set<String> warning = new HashSet<>();
+    private final Set<String> risk = new HashSet<>();
     private final List<String> history = new ArrayList<>();
     private final Instant start;
     private List<ModelAgent> witnesses = List.of();
@@ -192,6 +193,10 @@ final class PagingWorld {
         return warning.contains(cluster);
     }
 
+    boolean showsRisk(String cluster) {
+        return risk.contains(cluster);
+    }
+
     /** Whether a request to Alertmanager can fail, or take long enough for another agent's to come between it and the next. */
     boolean hasPoorLinksToAlertmanager() {
         return layout.maxLatencyMillis() > 200
@@ -223,6 +228,12 @@ final class PagingWorld {
         second.addAll(failing);
     }
 
+    /** Begins a risk to the data of these clusters, which are down. */
+    void beginRisk(List<String> failing) {
+        note("risk to the data of " + failing);
+        risk.addAll(failing);
+    }
+
     /** Begins a fault that only warns, and that no grace delays. */
     void beginWarning(List<String> failing) {
         note("warning of " + failing);
@@ -249,6 +260,7 @@ final class PagingWorld {
         lesser.clear();
         second.clear();
         warning.clear();
+        risk.clear();
         faults.replaceAll(each -> new Fault(
                 each.cluster(), each.kind(), each.from(), each.until().equals(Instant.MAX) ? now() : each.until()));
     }

@@ -37,6 +37,14 @@ class PagingWorldTest {
         REPLACED
     }
 
+    /** These leave the outage its identity, so every wake-up is that of the risk. */
+    private static final List<Disturbance> DISTURBANCES_OF_A_RISK = List.of(
+            Disturbance.NONE,
+            Disturbance.ONE_CUT_FROM_RECEIVERS,
+            Disturbance.ALL_CUT_FROM_RECEIVERS,
+            Disturbance.PAUSED,
+            Disturbance.RESTARTED);
+
     private static final int MAX_DISTURBANCE_SECONDS = 130;
 
     private static final int REPEAT_SECONDS = 300;
@@ -102,6 +110,7 @@ class PagingWorldTest {
         if (world.layout.independent()) {
             oneAgentMissesTheRepair();
         }
+        riskToData(laterDraws.nextBoolean() ? world.clusters : List.of(pick(world.clusters)));
     }
 
     /** The receivers have a generator of their own, so that a further recipe leaves each seed its history. */
@@ -204,6 +213,30 @@ class PagingWorldTest {
         world.beginSecondReason(failing);
         world.run(settlingSeconds());
         failing.forEach(cluster -> promises.checkSecondReason(cluster, since));
+    }
+
+    /** A risk that comes with the outage is its reason, and adds no wake-up. A later one adds one. */
+    private void riskToData(List<String> failing) {
+        world.run(settlingSeconds());
+        world.person.expireSilences();
+        if (laterDraws.nextInt(4) == 0) {
+            Instant since = world.now();
+            world.beginOutage(failing);
+            world.beginRisk(failing);
+            world.run(settlingSeconds());
+            failing.forEach(each -> promises.checkLastingOutage(each, since, maxWakeUps(Disturbance.NONE, since)));
+        } else {
+            lastingOutage(failing, Disturbance.NONE);
+            disturb(pick(DISTURBANCES_OF_A_RISK));
+            world.run(random.nextInt(20));
+            Instant since = world.now();
+            world.beginRisk(failing);
+            world.run(settlingSeconds() + MAX_DISTURBANCE_SECONDS);
+            failing.forEach(cluster -> promises.checkNewRisk(cluster, since));
+        }
+        world.repair();
+        world.run(2 * settlingSeconds());
+        world.clusters.forEach(promises::checkResolved);
     }
 
     private void lastingWarning() {

@@ -5,8 +5,11 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertText;
+import io.quorumwatch.notify.ConditionLookup;
+import io.quorumwatch.notify.DataRisks;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.News;
+import io.quorumwatch.notify.PageReasons;
 import io.quorumwatch.notify.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -42,6 +45,17 @@ final class AlertNews {
         return before.content().in(content.state()).equals(content)
                 ? next
                 : next.revised(content.at()).withNews(next.news());
+    }
+
+    /** A page keeps each risk to data in its labels until it ends, because the end of one would otherwise notify like a new page. */
+    static Alert withRisks(Alert alert, ConditionLookup lookup) {
+        if (alert.outage()) {
+            return alert;
+        }
+        return alert.withReasons(
+                alert.pages()
+                        ? alert.reasons().addingRisks(DataRisks.paging(alert.content(), lookup))
+                        : PageReasons.NONE);
     }
 
     /**

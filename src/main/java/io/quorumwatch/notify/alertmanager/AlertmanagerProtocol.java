@@ -73,7 +73,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
 
     @Override
     public Alert adopt(Alert alert) {
-        return labelSets.asSentByFleet(alert);
+        return labelSets.asSentByFleet(withRisks(alert));
     }
 
     @Override
@@ -101,8 +101,12 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     public Alert prepare(@Nullable Delivery delivery, Alert next) {
         return AlertNews.refreshed(
                 delivery,
-                labelSets.labelled(delivery, next),
+                labelSets.labelled(delivery, withRisks(next)),
                 outbox.receiver().config().absenceGrace());
+    }
+
+    private Alert withRisks(Alert alert) {
+        return AlertNews.withRisks(alert, shared.context(alert).conditions());
     }
 
     @Override

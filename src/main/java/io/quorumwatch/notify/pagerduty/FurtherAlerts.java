@@ -102,9 +102,12 @@ final class FurtherAlerts {
         PageReasons reasons = recorded(delivery);
         List<PageFault> faults = faults(alert);
         List<String> keys = List.of();
-        if (reasons.hasTriggered(null) && !hasOpenOutage(alert)) {
-            reasons = reasons.including(covered(delivery, faults, reasons));
-            keys = furtherKeys(faults, reasons);
+        if (reasons.hasTriggered(null)) {
+            List<PageFault> own = hasOpenOutage(alert)
+                    ? faults.stream().filter(PageFault::risksData).toList()
+                    : faults;
+            reasons = reasons.including(covered(delivery, own, reasons));
+            keys = furtherKeys(own, reasons);
         }
         String due = dueKey(delivery, keys);
         Alert next = alert.withReasons(reasons.sendingUnder(due != null ? due : lastingKey(faults, reasons)));
@@ -115,7 +118,7 @@ final class FurtherAlerts {
         }
     }
 
-    /** An outage's own alert reports all of on-call's faults. */
+    /** An outage's own alert reports on-call's faults, except for a new risk to data. */
     private boolean hasOpenOutage(Alert alert) {
         Delivery outage = table.get(alert.alias(), Channel.OUTAGE.key());
         return alert.channel().equals(Channel.ON_CALL)

@@ -1,0 +1,150 @@
+package io.quorumwatch.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.notify.ModelReceiver.Message;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.TestClusters;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A new risk to data wakes a person who has acknowledged and silenced every earlier page, through both pagers. */
+class DataRisksTest {
+
+    private static final IncidentCondition DOWN = page("cluster-not-ready");
+    private static final IncidentCondition CRASHES = page("crash-loop");
+    private static final IncidentCondition LOST = page("history-lost");
+    private static final IncidentCondition CORRUPTED = page("corruption-alarm");
+
+    private final Simulation world = new Simulation(1, "kv");
+    private final OnCallPerson person = new OnCallPerson(world);
+
+    private static IncidentCondition page(String condition) {
+        return Trouble.firing(condition, Severity.PAGE);
+    }
+
+    private void fire(IncidentCondition... conditions) {
+        world.fire("kv", conditions);
+        waitAMinute();
+        person.silencePages();
+    }
+
+    private void waitAMinute() {
+        for (int second = 0; second < 60; second++) {
+            world.advance(1);
+            person.tick(world.time.wall());
+        }
+    }
+
+    private void assertWakeUps(int count) {
+        assertThat(person.byPagerDuty).hasSize(count);
+        assertThat(person.byAlertmanager).hasSize(count);
+    }
+
+    private void assertAllResolve() {
+        world.recover("kv");
+        waitAMinute();
+        assertThat(world.pagerDuty.open()).isEmpty();
+        assertThat(world.alertmanager.open()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "interop, message-invalid, cross-safety-violated, 2",
+        "patroni, primary-without-lock, leader-multiple, 1"
+    })
+    void theReasonForAnOutageAddsNoAlertAndNeitherDoesAnotherSignOfIt(
+            String profile, String reason, String later, int wakeUps) {
+        ClusterConfig cluster = TestClusters.of("kv", profile, Map.of(), "m0", "m1", "m2");
+        world.watch(Profiles.load().profile(cluster).plan(cluster));
+        fire(DOWN, page(reason));
+        assertWakeUps(1);
+
+        fire(DOWN, page(reason), page(later));
+        assertWakeUps(wakeUps);
+        assertAllResolve();
+    }
+
+    /** Release 0.14.0 resolves only the further keys of an alert that is not an outage. */
+    @Test
+    void eachRiskInAnOutageGetsAKeyOfOnCallsAlert() {
+        fire(DOWN);
+        fire(DOWN, LOST, CRASHES);
+        fire(DOWN, LOST, CRASHES, CORRUPTED);
+
+        assertWakeUps(3);
+        assertThat(world.pagerDuty.open())
+                .extracting(Message::key)
+                .filteredOn(key -> !key.matches("a quorumwatch/kv/outage/\\d+"))
+                .containsExactly("a quorumwatch/kv", "a quorumwatch/kv/corruption-alarm");
+        assertAllResolve();
+    }
+
+    @Test
+    void aPageFromBeforeTheOutageDoesNotAbsorbTheRisk() {
+        fire(CRASHES);
+        fire(DOWN, CRASHES);
+        fire(DOWN, CRASHES, LOST);
+
+        assertWakeUps(3);
+        assertAllResolve();
+    }
+
+    @Test
+    void aRiskWakesOnceInAnOutageThatFlapsAndNotAgainAfterIt() {
+        IncidentCondition serving =
+                new IncidentCondition(DOWN.condition(), null, Severity.PAGE, Trouble.START, true, null, true, true);
+        fire(DOWN);
+        fire(serving);
+        fire(serving, LOST);
+        assertWakeUps(2);
+
+        fire(DOWN, LOST);
+        fire(LOST);
+        assertWakeUps(2);
+        assertAllResolve();
+    }
+
+    @Test
+    void theEndOfOneRiskWakesNobody() {
+        fire(CRASHES);
+        fire(CRASHES, CORRUPTED);
+        fire(CRASHES);
+
+        assertWakeUps(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void aRestartedAgentKnowsWhatTheOutagesPageStated(boolean storedByEarlierRelease) {
+        fire(DOWN, CORRUPTED);
+        world.kill(world.agent());
+        for (StoredAlert each : storedByEarlierRelease ? world.agent().loseState() : List.<StoredAlert>of()) {
+            world.agent()
+                    .store(new StoredAlert(
+                            each.receiver(),
+                            each.source(),
+                            each.channel(),
+                            each.alert().withReasons(PageReasons.NONE),
+                            each.delivered(),
+                            each.opened(),
+                            each.destination(),
+                            each.retired(),
+                            each.expiresAt()));
+        }
+        world.fire("kv", DOWN, CORRUPTED, LOST);
+        world.start(world.agent());
+        waitAMinute();
+
+        assertWakeUps(2);
+        assertThat(world.alertmanager.open())
+                .extracting(each -> each.json().getJsonObject("labels").getString("data_risk", ""))
+                .containsExactlyInAnyOrder("", "history-lost");
+    }
+}
