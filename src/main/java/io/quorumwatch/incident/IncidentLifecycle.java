@@ -121,7 +121,7 @@ public final class IncidentLifecycle {
             outage.restore(incident);
             timer.restore(incident, memory.at(), now);
             Advice advice = barrier.call(CAUSE_FINDING, () -> advisor.resume(incident, now), this::noAdvice);
-            open = incident.withCauses(advice.causes()).withSituations(advice.situations());
+            open = summarized(incident.withCauses(advice.causes()).withSituations(advice.situations()));
         }
     }
 

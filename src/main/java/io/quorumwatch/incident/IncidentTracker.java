@@ -12,6 +12,7 @@ import io.quorumwatch.history.ClusterRecords;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Successors;
+import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
@@ -283,7 +284,9 @@ public final class IncidentTracker extends VerticleBase {
             } else if (old != null) {
                 change = old.lifecycle().remove(now);
             } else {
-                change = memory.open() == null ? null : memory.open().closed(now);
+                change = memory.open() == null
+                        ? null
+                        : new IncidentSummary(memory.open().closed(now), null).attached(barrier);
             }
             Optional.ofNullable(change).ifPresent(this::publish);
         }

@@ -42,8 +42,7 @@ public record ClusterReport(
     }
 
     /**
-     * Health changes a moment before the incident is evaluated again, and a summary begins with the service as it was then. A restored
-     * incident has none until then.
+     * Health changes a moment before the incident is evaluated again, and a summary begins with the service as it was then.
      */
     ClusterReport consistent() {
         Impact impact = incident == null ? null : incident.impact();

@@ -303,6 +303,24 @@ class IncidentTrackerVertxTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    void aRestoredIncidentHasItsSummary(boolean stillConfigured) throws Exception {
+        say(down());
+        Incident opened = next();
+        List<ClusterMemory> state = await(desk.snapshots(Set.of("acme")));
+        await(vertx.undeploy(vertx.deploymentIDs().iterator().next()));
+        IncidentTracker tracker = new IncidentTracker(board, this::health, journal::add, clock);
+        await(vertx.deployVerticle(tracker));
+        await(tracker.restore(new Remembered(clock.wall(), state, List.of(), Untold.NOTHING)));
+        await(tracker.watch(stillConfigured ? List.of(ACME) : List.of()));
+
+        Incident restored = next();
+        assertThat(restored.id()).isEqualTo(opened.id());
+        assertThat(restored.resolved()).isEqualTo(!stillConfigured);
+        assertThat(restored.summary()).isEqualTo(stillConfigured ? opened.summary() : "acme is no longer monitored.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
     void aRenamedClusterKeepsItsIncident(boolean byRestart) throws Exception {
         say(down());
         Incident opened = next();
@@ -318,6 +336,7 @@ class IncidentTrackerVertxTest {
         Incident renamed = next();
         assertThat(renamed.id()).isEqualTo(opened.id());
         assertThat(renamed.watched()).isEqualTo("kv");
+        assertThat(renamed.summary()).startsWith("kv ");
         assertThat(renamed.state()).isEqualTo(IncidentState.CHANGED);
         assertThat(renamed.conditions()).isEqualTo(opened.conditions());
         assertThat(board.picture().open()).extracting(Incident::watched).containsExactly("kv");
