@@ -108,7 +108,7 @@ class ManualTest {
         }
     }
 
-    /** A profile example is loaded by the next configuration example that has {@code profile-files}. */
+    /** A profile example is loaded by the next configuration example that has {@code profile-files}. Only a page for look-up may show a fragment that warns. */
     @ParameterizedTest
     @MethodSource("pages")
     void configurationExamplesLoad(Path page) throws IOException {
@@ -122,6 +122,9 @@ class ManualTest {
                     .anyMatch(keys::contains)) {
                 Ended checked = check(keys.contains("clusters") ? example : example + CLUSTER, profile);
                 assertThat(checked.code()).as(checked.err()).isZero();
+                if (!page.startsWith(MANUAL.resolve("reference")) && !page.startsWith(MANUAL.resolve("systems"))) {
+                    assertThat(checked.out()).as(example).doesNotContain("warning: ");
+                }
             }
         }
     }
@@ -134,6 +137,9 @@ class ManualTest {
                 case "ca-file", "cert-file" -> Files.readString(Path.of("src/test/resources/tls/member.pem"));
                 case "key-file" -> Files.readString(Path.of("src/test/resources/tls/member.key"));
                 case "url-file" -> "https://example.org/" + keyAndFile[1];
+                case "routing-key-file" -> "0".repeat(32);
+                case "web-config-file" ->
+                    "basic_auth_users: {ann: %1$s, bob: %1$s}".formatted("$2y$10$" + ".".repeat(53));
                 case "profile-files" -> profile;
                 default -> "# placeholder";
             };

@@ -16,6 +16,7 @@ import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
@@ -70,6 +71,34 @@ class EmbeddingExampleVertxTest {
         } finally {
             vertx.close().await();
         }
+    }
+
+    @Test
+    void theFirstHealthCheckFollowsTheNextAgent(Vertx vertx) {
+        String address = "127.0.0.1:" + member.port();
+        int port = ReadinessServer.start(vertx, 0, address).await().actualPort();
+        HttpProbe probe = new HttpProbe(URI.create("http://127.0.0.1:" + port));
+        awaitReadiness(probe, 200);
+
+        String agent = ((VertxInternal) vertx)
+                .deploymentManager().deployments().stream()
+                        .filter(each -> each.deployment().instances().stream().anyMatch(Agent.class::isInstance))
+                        .findFirst()
+                        .orElseThrow()
+                        .id();
+        vertx.undeploy(agent).await();
+        awaitReadiness(probe, 503);
+
+        vertx.deployVerticle(new Agent(new AgentOptions().addCluster("kv", "etcd", address)))
+                .await();
+        awaitReadiness(probe, 200);
+    }
+
+    private static void awaitReadiness(HttpProbe probe, int status) {
+        Eventually.passes(
+                "/ready returns " + status,
+                Waiting.LIMIT,
+                () -> assertThat(probe.get("/ready").status()).isEqualTo(status));
     }
 
     @Test
@@ -172,6 +201,7 @@ class EmbeddingExampleVertxTest {
                 + Files.readString(Path.of("src/it/host/src/main/java/example/JraftAdapter.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftAdapter.java"))
                 + sourceOf(OrderIntake.class)
+                + sourceOf(ReadinessServer.class)
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/StubbedAgentVertxTest.java"))
                 + sourceOf(OrderIntakeVertxTest.class)
                 + sourceOf(ReadinessCheckVertxTest.class)

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.config.profile.UserProfile;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.example.LoneLeaderDiagnosis;
 import io.quorumwatch.health.Reading;
@@ -12,6 +14,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,9 +25,32 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ExampleExtensionsTest {
 
     private static final Path PAGE = Path.of("src/docs/extending/java.md");
+    private static final Path LEDGER_PAGE = Path.of("src/docs/extending/new-system.md");
+
+    private static String firstYaml(Path page) throws IOException {
+        return Files.readString(page).split("```yaml\\n", -1)[1].split("```", -1)[0];
+    }
 
     private static RuleLab lab() throws IOException, InvalidConfigException {
-        return new RuleLab(Files.readString(PAGE).split("```yaml\\n|\\n```\\n\\nAdd", -1)[1], "");
+        return new RuleLab(
+                List.of(
+                        new UserProfile.File(Path.of("ledger.yaml"), firstYaml(LEDGER_PAGE)),
+                        new UserProfile.File(Path.of("mine.yaml"), firstYaml(PAGE))),
+                "");
+    }
+
+    @Test
+    void checkPrintsNoWarning(@TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("ledger.yaml"), firstYaml(LEDGER_PAGE));
+        Files.writeString(directory.resolve("guarded.yaml"), firstYaml(PAGE));
+        Path config = Files.writeString(directory.resolve("quorumwatch.yaml"), """
+                profile-files: [ledger.yaml, guarded.yaml]
+                clusters: [{name: books, profile: guarded, members: [127.0.0.1:1, 127.0.0.1:2, 127.0.0.1:3]}]
+                """);
+
+        CliHarness.Ended checked = CliHarness.ofProgram().run("check", config.toString());
+
+        assertThat(checked.out()).as(checked.err()).contains("is valid").doesNotContain("warning: ");
     }
 
     @ParameterizedTest

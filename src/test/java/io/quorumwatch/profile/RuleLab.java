@@ -41,7 +41,12 @@ final class RuleLab {
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
 
     RuleLab(String profile, String thresholds) throws InvalidConfigException {
-        Profiles profiles = Profiles.load().with(List.of(new UserProfile.File(Path.of("mine.yaml"), profile)));
+        this(List.of(new UserProfile.File(Path.of("mine.yaml"), profile)), thresholds);
+    }
+
+    /** The cluster uses the file {@code mine.yaml}. */
+    RuleLab(List<UserProfile.File> files, String thresholds) throws InvalidConfigException {
+        Profiles profiles = Profiles.load().with(files);
         String config = """
                 clusters:
                   - name: kv
