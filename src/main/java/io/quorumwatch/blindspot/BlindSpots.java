@@ -45,6 +45,7 @@ public final class BlindSpots {
         spots.addAll(silentLeader(file.state(), now));
         spots.addAll(DarkLogs.of(file, now));
         spots.addAll(MissingInputs.ofReplies(file.state()));
+        spots.addAll(UncheckedSubjects.of(file.state()));
         return spots;
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param given the key of an earlier question, without whose positive answer this one cannot be yes
  * @param figures templates, each of which is shown while all its values are known
  * @param withoutFigures what is needed while no figure is known; null if a yes needs none
+ * @param gaps the parts of its subject that may not be watched
  * @hidden
  */
 public record Question(
@@ -31,7 +32,11 @@ public record Question(
         @Nullable String otherwise,
         @Nullable String given,
         List<String> figures,
-        @Nullable String withoutFigures) {
+        @Nullable String withoutFigures,
+        List<Gap> gaps) {
+
+    /** While a member's signal is above 0, a part of the subject is not checked. In the texts, {@code {value}} is that signal. */
+    public record Gap(String signal, String reason, String remedy) {}
 
     /** A value's name in a figure, after an optional format. */
     public static final Pattern PLACEHOLDER = Pattern.compile("\\{(?:([^{}:]*):)?([^{}]*)}");

@@ -66,7 +66,16 @@ final class QuestionParser {
 
     private Question question(String key, ProfileNode node) {
         node.allowOnly(
-                "ask", "proof", "conditions", "also", "at-least", "otherwise", "given", "figures", "without-figures");
+                "ask",
+                "proof",
+                "conditions",
+                "also",
+                "at-least",
+                "otherwise",
+                "given",
+                "figures",
+                "without-figures",
+                "blind-spots");
         node.checkName(key);
         Proof proof = node.get("proof").oneOf(List.of(Proof.values()), Proof.NONE);
         if (proof == Proof.NONE && node.get("conditions").items().isEmpty()) {
@@ -85,7 +94,16 @@ final class QuestionParser {
                 node.has("otherwise") ? line(node.get("otherwise")) : null,
                 node.has("given") ? node.get("given").oneOf(earlier, "preceding question") : null,
                 node.get("figures").items().stream().map(this::figure).toList(),
-                node.has("without-figures") ? line(node.get("without-figures")) : null);
+                node.has("without-figures") ? line(node.get("without-figures")) : null,
+                node.get("blind-spots").items().stream().map(this::gap).toList());
+    }
+
+    private Question.Gap gap(ProfileNode node) {
+        node.allowOnly("signal", "reason", "remedy");
+        return new Question.Gap(
+                node.get("signal").oneOf(catalogue.signals(), "signal"),
+                line(node.get("reason")),
+                line(node.get("remedy")));
     }
 
     private List<String> conditions(ProfileNode list) {

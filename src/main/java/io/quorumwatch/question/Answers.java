@@ -2,6 +2,7 @@ package io.quorumwatch.question;
 
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.blindspot.BlindSpots;
+import io.quorumwatch.blindspot.UncheckedSubjects;
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signals;
@@ -18,6 +19,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.ClusterOptions.Backup;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.question.Answer.State;
+import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.ServiceTimeline;
@@ -97,7 +99,11 @@ public final class Answers {
         }
         List<Objection> proof = proof(question.proof()).toList();
         List<Objection> objections = Stream.of(
-                        proof.stream(), required(question), minimums(question), contradictions(question))
+                        proof.stream(),
+                        required(question),
+                        unchecked(question),
+                        minimums(question),
+                        contradictions(question))
                 .flatMap(each -> each)
                 .toList();
         State state = objections.stream()
@@ -157,23 +163,22 @@ public final class Answers {
                                 .entries(plan.catalogue().require(key).concern())
                                 .isEmpty());
         return Stream.concat(
-                entries.stream()
-                        .flatMap(entry -> isUnmeasuredLag(question, entry)
-                                ? Objection.of(State.YES, "lag is not measured")
-                                : unlessFalse(entry)),
+                entries.stream().flatMap(this::unlessFalse),
                 unreported || (entries.isEmpty() && question.proof() == Question.Proof.NONE)
                         ? unknown("needs a first evaluation")
                         : Stream.empty());
     }
 
-    /** Members that serve, with one leader and all their links, are healthy as far as anything shows. The blind spot names the metric. */
-    private boolean isUnmeasuredLag(Question question, VerdictEntry entry) {
-        Verdict verdict = entry.verdict();
-        return question.proof() == Question.Proof.MEMBERS
-                && Condition.MEMBER_LAGGING.isOf(verdict)
-                && verdict.reason().equals(UnknownReason.NO_SIGNAL.word())
-                && values.isCurrent(entry)
-                && !entry.hurts();
+    /** The parts of the question's subject that the agent does not watch. */
+    private Stream<Objection> unchecked(Question question) {
+        Membership membership = cluster.state().membership();
+        boolean aboutEachMember = question.proof() == Question.Proof.MEMBERS
+                || question.conditions().contains(Condition.MEMBER_LAGGING.key());
+        return Stream.concat(
+                aboutEachMember && membership.votes() > membership.voters().size()
+                        ? unknown("needs every voter to be watched")
+                        : Stream.empty(),
+                UncheckedSubjects.of(cluster.state(), question).stream().flatMap(spot -> unknown(spot.remedy())));
     }
 
     private Stream<Objection> unlessFalse(VerdictEntry entry) {

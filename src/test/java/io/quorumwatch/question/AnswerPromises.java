@@ -52,7 +52,7 @@ public final class AnswerPromises {
         for (Answer answer : new Answers(cluster, now).all()) {
             String key = answer.question().key();
             String where = key + " of " + cluster.name() + " at " + now;
-            assertThat(answer.reasons().stream().allMatch("lag is not measured"::equals))
+            assertThat(answer.reasons().isEmpty())
                     .as("only a yes lacks a reason: " + where)
                     .isEqualTo(answer.state() == State.YES);
             if (answer.state() == State.YES) {

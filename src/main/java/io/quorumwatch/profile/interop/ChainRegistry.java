@@ -51,6 +51,17 @@ final class ChainRegistry {
         return sources.keySet();
     }
 
+    /** The lowest configured chain ID that no member serves; NaN if there is none, or while a member has yet to name its chain. */
+    double firstUnwatched() {
+        return all().stream().anyMatch(follower -> follower.chainId() == null)
+                ? Double.NaN
+                : configured.stream()
+                        .filter(id -> !sources.containsKey(id))
+                        .mapToDouble(id -> Double.parseDouble(Hex.decimal(id)))
+                        .min()
+                        .orElse(Double.NaN);
+    }
+
     /** The node against which messages from a chain are checked. */
     @Nullable
     ChainFollower source(String chainId) {

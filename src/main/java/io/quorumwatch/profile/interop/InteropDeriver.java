@@ -181,6 +181,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
             signals.set(Signal.IN_GROUP, 1);
             summary.addSignals(signals);
             signals.set("chain-id", chainNumber(chain.chainId()));
+            signals.set("unwatched-chain", set.chains.firstUnwatched());
             ParameterEvidence.addSignals(signals, chain, set.chains);
             signals.set("replaced-block", chain.messages.replacements.update(chain.messages.active()));
         }

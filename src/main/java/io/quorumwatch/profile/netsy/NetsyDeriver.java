@@ -33,6 +33,8 @@ public final class NetsyDeriver implements Deriver {
             .distinct()
             .toList();
 
+    private static final String REGISTERED = "netsy_elector_registered_nodes";
+
     private final @Nullable String configuredId;
     private final ReplicationStreams streams;
     private final SecondLeaders secondLeaders;
@@ -116,6 +118,9 @@ public final class NetsyDeriver implements Deriver {
         }
         signals.set(SecondLeaders.ALONE, 0);
         signals.set("cluster-size", size);
+        if (!page.samples(REGISTERED).isEmpty()) {
+            signals.set("nodes-unwatched", Math.max(0, NetsyPage.sum(page, REGISTERED) - size));
+        }
         signals.set("has-replicas", size > 1 ? 1 : 0);
         if (said.active() && NetsyPage.sum(page, "netsy_primary_write_path") > 0) {
             signals.set("last-write-replicas", NetsyPage.sum(page, "netsy_primary_healthy_replicas"));

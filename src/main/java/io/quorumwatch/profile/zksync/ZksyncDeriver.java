@@ -45,6 +45,7 @@ public final class ZksyncDeriver implements Deriver {
     private static final class Node {
         final CursorHistory cursors = new CursorHistory();
         final RollbackHistory rollbacks = new RollbackHistory();
+        boolean external;
         double head = Double.NaN;
         Instant scrapedAt = Instant.MIN;
         Instant advancedAt = Instant.MIN;
@@ -110,8 +111,10 @@ public final class ZksyncDeriver implements Deriver {
         List<CursorHistory.Stall> stalls = node.cursors.update(health, now);
         String rollback = node.rollbacks.update(health, now);
         boolean main = look.member().role().equals("main");
+        node.external = !main;
 
         Signals.Builder signals = new Signals.Builder();
+        signals.set("main-only", nodes.values().stream().anyMatch(each -> each.external) ? 0 : 1);
         signals.set(Signal.IN_GROUP, health.isRecovering() ? 0 : 1);
         signals.set(Signal.LEADS, main && health.isHealthy() ? 1 : 0);
         String mainRpc = health.components().getOrDefault("main_node_http_rpc", NodeHealth.READY);
@@ -186,6 +189,7 @@ public final class ZksyncDeriver implements Deriver {
     @Override
     public void scrapeFailed(Look look) {
         details.remove(look.member().name());
+        node(look.member().name()).external = !look.member().role().equals("main");
     }
 
     @Override

@@ -34,16 +34,22 @@ questions:
     ask: Does every chain advance?
     conditions: [chain-stalled, chain-unreachable, safe-head-stale, node-forked]
     also: [finalized-head-stale, finality-violated, node-catching-up]
+    blind-spots: &unwatched
+      - signal: unwatched-chain
+        reason: "chain {value} is in the parameter chains, but has no node, so its blocks and the messages from it are not checked"
+        remedy: "Add a node of chain {value} to the members."
   scan:
     ask: Is every block checked?
     conditions: [messages-unread, blocks-unchecked]
     figures: ["at most {seconds:messages-unread} behind"]
+    blind-spots: *unwatched
   messages:
     ask: Does every cross-chain message have a valid source?
     conditions: [message-invalid, cross-safety-violated]
     given: scan
     also: [message-undeclared, transactions-missing, message-unverified, safe-message-unverified, nodes-disagree]
     figures: ["at most {messages-open} unsettled per chain"]
+    blind-spots: *unwatched
 headlines:
   message-invalid.ended: >-
     chain {chain-id} executed an invalid cross-chain message, and block {replaced-block} was replaced.
@@ -81,6 +87,8 @@ group-signals:
   by-activation-time: [*occasional]
   # The ID of a source chain that the parameter chains lacks.
   absent-chain: [*occasional]
+  # The lowest ID in the parameter chains that no member serves.
+  unwatched-chain: [*occasional]
   rate-limited: [*rpc]
   checkpoint-failing: [*rpc]
 limits:

@@ -26,6 +26,10 @@ questions:
     conditions: [member-degraded]
     also: [replica-data-gap, member-unstable, crash-loop, connections-failing, certificate-expiring]
     figures: ["{members-serving} working"]
+    blind-spots:
+      - signal: nodes-unwatched
+        reason: the Elector has more registered nodes than are watched
+        remedy: Add the missing nodes to the members.
   leader:
     ask: Is there a Primary and an Elector?
     proof: leader
@@ -222,6 +226,7 @@ group-signals:
   # Seconds from a Replica's last receipt to the Primary's last write. The receipt age itself grows on an idle cluster.
   receipt-delay: [{metrics: [netsy_replica_receipt_age_seconds], how: derived}]
   cluster-size: [{metrics: [netsy_info], how: derived}]
+  nodes-unwatched: [{metrics: [netsy_elector_registered_nodes], how: derived, by-one-member: true}]
   has-replicas: [{metrics: [netsy_info], how: derived}]
   uptime: [{metrics: [netsy_process_start_time_seconds], how: derived}]
   # 1 while the agent's own write check through the node passes.

@@ -28,6 +28,10 @@ questions:
     given: service
     conditions: [settlement-stopped, batches-uncommitted, batches-unproven, batches-unexecuted]
     figures: ["batch {open-batch} open", "{committed-batch} committed", "{proven-batch} proven", "{executed-batch} executed"]
+    blind-spots:
+      - signal: main-only
+        reason: only external nodes report which batches are committed, proven and executed, and none is watched
+        remedy: Add an external node to the members.
 group-signals:
   in-group: [&status {metrics: [health_status], how: derived}]
   leads: [*status]
@@ -35,6 +39,8 @@ group-signals:
   unready: [*status]
   degraded: [*status]
   diverged: [*status]
+  # 1 while no external node is watched.
+  main-only: [*status]
   commit-index: [&detail {metrics: [health_detail], how: derived}]
   sync-gap: [*detail]
   # 1 while the node has been behind for a minute, and has applied no block in that time.

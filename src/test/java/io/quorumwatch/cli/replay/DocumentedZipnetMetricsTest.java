@@ -34,11 +34,11 @@ class DocumentedZipnetMetricsTest {
     private int rounds;
 
     @Test
-    void theCommitteeIsHealthyAlthoughLagIsNotMeasured() {
+    void theHealthOfTheCommitteeIsUnknownWhileLagIsNotMeasured() {
         run(60, Set.of("s1"));
 
-        assertThat(answer("members").state()).isEqualTo(Answer.State.YES);
-        assertThat(answer("members").reasons()).containsExactly("lag is not measured");
+        assertThat(answer("members").state()).isEqualTo(Answer.State.UNKNOWN);
+        assertThat(answer("members").reasons()).singleElement().asString().contains("mosaik_groups_committed_index");
         Map<String, Signals> signals = watch.clusterState().members().stream()
                 .collect(Collectors.toMap(ObservedMember::name, ObservedMember::signals));
         assertThat(BlindSpots.ofVerdicts(

@@ -31,6 +31,16 @@ final class MockInstance extends VirtualWatch {
     int participants = 4;
     int serverBundles = 3;
     String isolated = "";
+    int roundSeconds = 3;
+    int catalogSize = 4;
+    boolean exportsIndex;
+
+    /** How many indices server-3 trails by. Its index never falls. */
+    int trail;
+
+    /** Whether server-2 and server-3 have no bond to each other. */
+    boolean followersApart;
+
     final Set<String> stopped = new HashSet<>();
     /** A line that the node logs every ten seconds. */
     final Map<String, String> warnings = new HashMap<>();
@@ -43,10 +53,17 @@ final class MockInstance extends VirtualWatch {
     private int second;
     private int opened;
     private int finalized;
+    private int trailingIndex;
 
     MockInstance() {
+        this("");
+    }
+
+    /** An instance with further parameters, such as {@code committee-size: 4}. */
+    MockInstance(String parameters) {
         super(
-                "clusters:\n- name: acme\n  profile: zipnet\n  parameters: {min-participants: 2}\n  members:\n"
+                "clusters:\n- name: acme\n  profile: zipnet\n  parameters: {min-participants: 2, " + parameters
+                        + "}\n  members:\n"
                         + NODES.stream()
                                 .map(node -> "  - {name: " + node + ", role: "
                                         + (SERVERS.contains(node) ? "committee" : node.replace("-1", ""))
@@ -58,13 +75,19 @@ final class MockInstance extends VirtualWatch {
         run(10);
     }
 
+    @Override
+    void enableNotifications() {
+        super.enableNotifications();
+        NODES.forEach(this::follow);
+    }
+
     Instant time() {
         return START.plusSeconds(second);
     }
 
     void run(int seconds) {
         for (int end = second + seconds; second < end; second++) {
-            if (second % (progress == Progress.FINALIZED ? 3 : 15) == 0) {
+            if (second % (progress == Progress.FINALIZED ? roundSeconds : 15) == 0) {
                 round();
             }
             if (second % 10 == 0) {
@@ -102,6 +125,7 @@ final class MockInstance extends VirtualWatch {
         SERVERS.forEach(server -> step(Progress.FINALIZED, server, "submitted partial"));
         SERVERS.forEach(server -> step(Progress.FINALIZED, server, "round finalized participants=" + participants));
         finalized += progress == Progress.FINALIZED ? 1 : 0;
+        trailingIndex = Math.max(trailingIndex, 2 * finalized - trail);
     }
 
     private void step(Progress needed, String node, String message) {
@@ -115,15 +139,21 @@ final class MockInstance extends VirtualWatch {
     }
 
     private String metrics(String node) {
-        List<String> lines =
-                new ArrayList<>(List.of("mosaik_discovery_catalog_size 4", extraMetrics.getOrDefault(node, "")));
+        List<String> lines = new ArrayList<>(
+                List.of("mosaik_discovery_catalog_size " + catalogSize, extraMetrics.getOrDefault(node, "")));
         if (SERVERS.contains(node)) {
             lines.add("mosaik_groups_leader_is_local " + (node.equals("server-1") ? 1 : 0));
             lines.add("zipnet_round_finalized_total " + finalized);
             lines.add("zipnet_client_registry_size " + clientBundles);
             lines.add("zipnet_server_registry_size " + serverBundles);
+            if (exportsIndex) {
+                lines.add("mosaik_groups_committed_index " + (node.equals("server-3") ? trailingIndex : 2 * finalized));
+            }
             for (String peer : SERVERS) {
-                boolean lost = stopped.contains(peer) || isolated.equals(peer) || isolated.equals(node);
+                boolean lost = stopped.contains(peer)
+                        || isolated.equals(peer)
+                        || isolated.equals(node)
+                        || (followersApart && !node.equals("server-1") && !peer.equals("server-1"));
                 if (!peer.equals(node)) {
                     lines.add("mosaik_groups_bonds{peer=\"" + peer.replace("server", "id") + "\"} " + (lost ? 0 : 1));
                 }

@@ -1,9 +1,12 @@
 package io.quorumwatch.cli.replay;
 
+import io.quorumwatch.blindspot.BlindSpot;
+import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.BusMessage;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Topic;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
@@ -16,12 +19,17 @@ import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.alerting.Maintenance;
+import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.profile.ProfileVocabulary;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import io.quorumwatch.question.Answer;
+import io.quorumwatch.question.Answers;
+import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.ObservedMember;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,11 +39,13 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The judges and the incident desk of one cluster in virtual time: looks and lines go in, and what is said is kept. */
@@ -46,6 +56,8 @@ class VirtualWatch {
     private final List<Incident> incidents = new ArrayList<>();
     private final Set<Topic> fired = new LinkedHashSet<>();
     private final Map<Topic, Verdict> verdicts = new HashMap<>();
+    private final List<String> messages = new ArrayList<>();
+    private final Map<String, RestartAdvice> advice = new HashMap<>();
     private final Profiles profiles;
     private final ClusterConfig config;
     private final FamilyFilter filter;
@@ -53,6 +65,7 @@ class VirtualWatch {
     private ReplayedAgent agent;
     private Instant now;
     private List<Maintenance> maintenance = List.of();
+    private boolean notifies;
 
     /**
      * @param yaml the configuration of one cluster
@@ -105,6 +118,41 @@ class VirtualWatch {
     void declare(List<Maintenance> windows) {
         maintenance = windows;
         agent = newAgent();
+    }
+
+    /** Replaces the agent with one that also computes messages and restart advice, which takes longer. */
+    void enableNotifications() {
+        notifies = true;
+        agentRestarts();
+    }
+
+    /** The texts that Slack has got since {@link #enableNotifications}. */
+    List<String> messages() {
+        return messages;
+    }
+
+    RestartAdvice advice(String member) {
+        return Objects.requireNonNull(advice.get(member), member);
+    }
+
+    /** The current answers, by the keys of their questions. */
+    Map<String, Answer> answers() {
+        return new Answers(snapshot(), now)
+                .all().stream()
+                        .collect(Collectors.toMap(answer -> answer.question().key(), answer -> answer));
+    }
+
+    /** The remedies of the blind spots, as if no log were followed. */
+    List<String> blindSpots() {
+        CaseFile file = new CaseFile(cluster.plan());
+        var unused = file.read(clusterState());
+        Map<String, Signals> signals = clusterState().members().stream()
+                .collect(Collectors.toMap(ObservedMember::name, ObservedMember::signals));
+        return Stream.concat(
+                        BlindSpots.of(file, now).stream(),
+                        BlindSpots.ofVerdicts(cluster.plan(), snapshot().verdicts(), signals).stream())
+                .map(BlindSpot::remedy)
+                .toList();
     }
 
     ClusterState clusterState() {
@@ -188,8 +236,14 @@ class VirtualWatch {
     }
 
     private ReplayedAgent newAgent() {
-        return new ReplayedAgent(
-                List.of(cluster.plan()), maintenance, new ReplayedAgent.Listeners(this::keep, null, null, null), now);
+        ReplayedAgent.Listeners listeners = notifies
+                ? new ReplayedAgent.Listeners(
+                        this::keep,
+                        null,
+                        change -> advice.put(change.member(), change.advice()),
+                        sent -> messages.add(sent.text()))
+                : new ReplayedAgent.Listeners(this::keep, null, null, null);
+        return new ReplayedAgent(List.of(cluster.plan()), maintenance, listeners, now);
     }
 
     private void keep(BusMessage message) {
