@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
  * level; either suffices. One refused attempt is not enough: a bond may be tried just when a ticket is being renewed.
  *
  * <p>It is over when the member has all its bonds again, or when nothing was refused for so long that an attempt must have been made: a
- * lost bond is tried anew at the next announcement of any peer, 67.5 s later at worst (facts/mosaik.md 5.1).
+ * lost bond is tried anew at the next announcement of any peer, 67.5 s later at worst (facts/mosaik.md 5.1). For a member outside the
+ * committee, it is also over at its {@link Readmission}.
  *
  * <p>The cause is split as far as the evidence goes. That a member's clock is off is only concluded from a line that says so, or from an
  * expiry that the peers say has passed while by our clock it has not. The times of a member's lines prove nothing: a line that was read late
@@ -60,6 +61,7 @@ final class RefusalPart {
     private final StartLines starts = new StartLines();
     private final Map<String, Refusals> refused = new HashMap<>();
     private final Map<String, Map<EventKind, Instant>> hints = new HashMap<>();
+    private final Map<String, Readmission> readmissions = new HashMap<>();
 
     RefusalPart(WatchPlan plan) {
         this.plan = plan;
@@ -79,6 +81,7 @@ final class RefusalPart {
         starts.keepOnly(members);
         refused.keySet().retainAll(members);
         hints.keySet().retainAll(members);
+        readmissions.keySet().retainAll(members);
     }
 
     void hear(ClusterView view, LogEvent event) {
@@ -95,6 +98,9 @@ final class RefusalPart {
             case QUOTE_EXPIRED -> hint(view, event, event.member());
             case IMAGE_REFUSED, CLOCK_OFF ->
                 hint(view, event, peer != null && view.member(peer) != null ? peer : event.member());
+            case NODE_UP -> readmission(event.member()).started(event.at());
+            case ENVELOPE_SEALED, AGGREGATE_FORWARDED ->
+                readmission(event.member()).worked(event.at());
             default -> {}
         }
         if (!plan.inCommittee(event.member())
@@ -130,6 +136,16 @@ final class RefusalPart {
         }
     }
 
+    private Readmission readmission(String member) {
+        return readmissions.computeIfAbsent(member, name -> new Readmission());
+    }
+
+    private Instant admittedAt(String member, Refusals known) {
+        return plan.inCommittee(member)
+                ? Instant.MAX
+                : readmission(member).after(known.history().lastAt());
+    }
+
     void read(ClusterView view, MemberReading reading) {
         Refusals known = refused.get(reading.member());
         if (known != null) {
@@ -143,7 +159,7 @@ final class RefusalPart {
     void assess(Instant now, ClusterView view, Findings findings) {
         for (MemberView member : view.members()) {
             Refusals known = refused.get(member.name());
-            if (known != null && known.history().isActive(now)) {
+            if (known != null && known.history().isActive(now) && now.isBefore(admittedAt(member.name(), known))) {
                 assess(member, known, findings);
             } else if (!member.inCommittee() && known == null) {
                 continue;
@@ -205,7 +221,9 @@ final class RefusalPart {
 
     Instant nextDeadline(Instant now) {
         Instant next = Instant.MAX;
-        for (Refusals known : refused.values()) {
+        for (Map.Entry<String, Refusals> entry : refused.entrySet()) {
+            Refusals known = entry.getValue();
+            next = Instants.earlierAfter(now, next, admittedAt(entry.getKey(), known));
             Instant calm = known.history().lastAt().plus(RefusalHistory.MEMORY);
             next = Instants.earlierAfter(now, next, calm);
         }
