@@ -12,11 +12,17 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
+import io.quorumwatch.state.member.Serving;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** What the rounds of a healthy committee are waiting for: a server's bundle, the aggregate or a partial. */
 public final class RoundDiagnosis implements Diagnosis {
@@ -24,15 +30,15 @@ public final class RoundDiagnosis implements Diagnosis {
     private static final String BUNDLE = "server-bundle-missing";
     private static final String AGGREGATE = "aggregate-missing";
     private static final String PARTIAL = "partial-missing";
+    private static final Duration GOSSIP_CYCLE = Duration.ofSeconds(15);
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        Fact healthy = isRecovering(file, now)
-                ? new Fact(Truth.FALSE, () -> "the committee is recovering from another fault")
-                : CommitteeFacts.healthy(file);
+        Fact healthy = healthy(file, CommitteeFacts.rejoining(file, now), now);
         Fact incomplete = serverRegistryIncomplete(file);
         List<Hypothesis> hypotheses = new ArrayList<>();
-        hypotheses.add(Hypothesis.likely(BUNDLE, null, List.of(incomplete, healthy), () -> Step.of(BUNDLE))
+        Fact hadTime = healthy(file, CommitteeFacts.rejoining(file, now) && !allLackOneBundle(file, now), now);
+        hypotheses.add(Hypothesis.likely(BUNDLE, null, List.of(incomplete, hadTime), () -> bundleStep(file))
                 .provenBy(List.of(incomplete)));
 
         Verdict stall = file.verdicts().of(Condition.ROUND_STALL, null);
@@ -57,16 +63,44 @@ public final class RoundDiagnosis implements Diagnosis {
         return hypotheses;
     }
 
+    private static Fact healthy(CaseFile file, boolean rejoining, Instant now) {
+        return rejoining || hasOtherFault(file, now)
+                ? new Fact(Truth.FALSE, () -> "the committee is recovering from another fault")
+                : CommitteeFacts.healthy(file);
+    }
+
+    /** A server publishes its bundle at its start, so all registries have it one gossip cycle after that server has rejoined. */
+    private static boolean allLackOneBundle(CaseFile file, Instant now) {
+        return file.verdicts().firing(now).stream().anyMatch(Condition.ROUND_STALL::isOf)
+                && file.committee().stream().allMatch(server -> {
+                    Serving serving = file.state().serving(server.name(), now);
+                    return server.signal(Signal.SERVERS_REGISTERED)
+                                    == file.plan().terms().committeeSize() - 1
+                            && serving.serves()
+                            && Stream.of(serving.since(), server.begunAt())
+                                    .allMatch(since -> since == null || !now.isBefore(since.plus(GOSSIP_CYCLE)));
+                });
+    }
+
+    /** No metric shows whose bundle is missing, so the server that started last is only the first to check. */
+    private static Step bundleStep(CaseFile file) {
+        NavigableMap<Instant, List<String>> byStart = new TreeMap<>();
+        for (MemberCase server : file.committee()) {
+            byStart.computeIfAbsent(Objects.requireNonNullElse(server.begunAt(), Instant.MIN), at -> new ArrayList<>())
+                    .add(server.name());
+        }
+        List<String> last = byStart.isEmpty() ? List.of() : byStart.lastEntry().getValue();
+        return last.size() == 1 ? Step.of(BUNDLE).with("last", last.get(0)) : Step.of(BUNDLE);
+    }
+
     /** A round that was open during a committee fault lacks its inputs until its deadline. */
-    private static boolean isRecovering(CaseFile file, Instant now) {
-        return CommitteeFacts.rejoining(file, now)
-                || file.verdicts().firing(now).stream()
-                        .anyMatch(verdict ->
-                                (Condition.MEMBER_DOWN.isOf(verdict) && "committee".equals(verdict.text("role")))
-                                        || Condition.PARTITION.isOf(verdict)
-                                        || Condition.BOND_MISSING.isOf(verdict)
-                                        || Condition.LEADER_MULTIPLE.isOf(verdict)
-                                        || Condition.LEADER_ABSENT.isOf(verdict));
+    private static boolean hasOtherFault(CaseFile file, Instant now) {
+        return file.verdicts().firing(now).stream()
+                .anyMatch(verdict -> (Condition.MEMBER_DOWN.isOf(verdict) && "committee".equals(verdict.text("role")))
+                        || Condition.PARTITION.isOf(verdict)
+                        || Condition.BOND_MISSING.isOf(verdict)
+                        || Condition.LEADER_MULTIPLE.isOf(verdict)
+                        || Condition.LEADER_ABSENT.isOf(verdict));
     }
 
     /** Rounds can stay stuck after a server is back. The outage remains their cause. */

@@ -79,13 +79,19 @@ causes:
     proof: The size of the registry, while the committee is healthy.
     explains: [server-registry-incomplete, commit-frozen, rounds]
     remedy:
-      brief: Find in the servers' logs which one has not published its bundle, then follow the full procedure.
-      step: >-
-        Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
-        either, restart the servers one at a time until zipnet_server_registry_size equals the committee size, each only when the
-        previous one is bonded again.
-      action: {inspect: log, of: voters}
-      then: {restart: voters}
+      - unless: [detail.last]
+        brief: Find in the servers' logs which one has not published its bundle, then follow the full procedure.
+        step: &republish >-
+          Restart the server whose bundle is missing; it publishes the bundle at startup. The metrics do not identify it, so if the logs do not
+          either, restart the servers one at a time until zipnet_server_registry_size equals the committee size, each only when the
+          previous one is bonded again.
+        action: {inspect: log, of: voters}
+        then: {restart: voters}
+      - brief: >-
+          Find in the servers' logs which one has not published its bundle, and restart it. First check {detail.last}, which started last.
+        step: [*republish, "Begin with {detail.last}, which started last."]
+        action: {inspect: log, of: voters}
+        then: {restart: voters}
   aggregate-missing:
     summary: Rounds open, but no aggregate reaches the committee.
     proof: The servers report that the round waits for it, or the aggregator's log shows none.
