@@ -8,6 +8,7 @@ import io.quorumwatch.catalogue.Question.Computed;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.ExpectedCluster;
+import io.quorumwatch.state.FollowerLag;
 import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.member.Serving;
@@ -107,11 +108,13 @@ public record CurrentValues(ClusterSnapshot cluster, Instant now) {
                 .toList();
     }
 
-    /** Whether it responds and serves. A learner is not expected to serve. */
+    /** Whether it responds and serves. A learner is not expected to serve, and a lag in entries has its own condition. */
     boolean works(String name) {
         Serving serving = cluster.state().serving(name, now);
         return Objects.requireNonNull(cluster.state().member(name)).reachable(now)
-                && (serving.serves() || serving.reason() == Serving.Reason.LEARNER);
+                && (serving.serves()
+                        || serving.reason() == Serving.Reason.LEARNER
+                        || FollowerLag.onlyTrails(cluster.state(), name, now));
     }
 
     private static double highest(DoubleStream numbers) {

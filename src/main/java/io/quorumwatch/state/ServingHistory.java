@@ -201,7 +201,8 @@ record ServingHistory(
         if (detachedSince == null
                 && progress.late()
                 && hasLasted(progress.targetAt(), deadline(cluster.plan()), cluster, now)) {
-            boolean stalled = progress.isStalled(now, deadline(cluster.plan()));
+            boolean stalled =
+                    progress.isStalled(now, deadline(cluster.plan()).plus(FollowerLag.usualPause(cluster.plan())));
             return new Serving(stalled ? Reason.STALLED : Reason.LAGGING, progress.targetAt());
         }
         if (hasLasted(unhealthySince, PROBE_TIMEOUT, cluster, now) && isConfirmed(symptoms)) {

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.FollowerLag;
 import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.Stability;
@@ -47,6 +48,9 @@ final class MemberNotServing implements MemberRule {
             findings.reportUnsettled(MEMBER_NOT_SERVING, member.name(), since, evidence);
         } else if (learner || SelfReport.transition(member.observed()) != null) {
             findings.reportFalse(MEMBER_NOT_SERVING, member.name(), Map::of);
+        } else if (FollowerLag.onlyTrails(view.state(), member.name(), now)) {
+            // One that had stopped has not recovered until it has caught up.
+            findings.reportUnsettled(MEMBER_NOT_SERVING, member.name(), since, evidence);
         } else if (member.seen(now)
                 && !member.claim().reportsRole()
                 && !member.claim().reportsGroup()) {

@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.Findings;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.FollowerLag;
 import io.quorumwatch.state.SelfReport;
 import io.quorumwatch.state.member.Serving.Reason;
 import java.time.Duration;
@@ -81,6 +82,7 @@ final class MemberUnstable implements ScrapedMemberRule {
 
         void accept(Instant now, ClusterView view, MemberView member) {
             Reason current = view.state().serving(member.name(), now).reason();
+            current = FollowerLag.onlyTrails(view.state(), member.name(), now) ? null : current;
             // Readiness waits for a second scrape, which a long interval may never bring.
             current = current == null && member.signals().isTrue(Signal.UNREADY) ? Reason.UNHEALTHY : current;
             // A shutdown, the stop and the next start are one absence.

@@ -190,3 +190,4 @@ headlines:
   universe-discovery-slow: peer discovery {is} failing
   attestation-expiring: the attestation ticket of {subjects} {is} about to expire
   attestation-expired: the attestation ticket of {subjects} {has} expired
+  member-lagging: "{subjects} {is} lagging behind"

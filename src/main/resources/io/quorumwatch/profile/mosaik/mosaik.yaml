@@ -9,6 +9,7 @@ terminology: {cluster: committee, link: bond, index: committed index}
 
 roles: {all: [committee, observer], default: committee, voters: [committee], in-group: [committee], auxiliary: [observer]}
 poll-every: 1s
+capabilities: [lag-in-entries]
 
 charts:
   commits: {title: Entries committed per second, rate: commit-index}
