@@ -49,7 +49,7 @@ public final class RaftReply {
         return this;
     }
 
-    /** Sets the member's current term. */
+    /** Sets the member's current term. A leader that returns with a lower index and no higher term proves {@code history-lost}. */
     public RaftReply setTerm(long term) {
         json.put("term", term);
         return this;
@@ -129,6 +129,9 @@ public final class RaftReply {
      * <p>A member that is starting or stopping fails its own route at once. An outside agent treats it as absent: {@code member-down} fires after
      * ten seconds, and chat gets a message only after the receiver's {@code absence-grace}. Its vote counts while the leader has it among its
      * peers, so restart advice does not take it for stopped, but does not rely on it for another member's restart either.
+     *
+     * <p>Set {@code RUNNING} only once the member has applied its log. A leader that says so, and is below the index that the group had before a
+     * restart, proves {@code history-lost}. The default proves nothing.
      */
     public RaftReply setLifecycle(RaftLifecycle lifecycle) {
         json.put("lifecycle", lifecycle.name().toLowerCase(Locale.ROOT));

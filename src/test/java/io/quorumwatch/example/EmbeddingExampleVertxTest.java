@@ -207,6 +207,7 @@ class EmbeddingExampleVertxTest {
                 + sourceOf(ReadinessCheckVertxTest.class)
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftRoutes.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/JraftMember.java"))
+                + Files.readString(Path.of("src/it/host/src/main/java/example/RaftMember.java"))
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/RaftHandlersVertxTest.java"))
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/AddedClustersVertxTest.java"))
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/AgentOptionsVertxTest.java"))

@@ -1,5 +1,7 @@
 package example;
 
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +10,11 @@ import java.util.concurrent.TimeUnit;
 abstract class GroupCheck<G extends RaftProcesses> {
 
     private static final int PATIENCE_SECONDS = 180;
+
+    /** There is a round each second, and {@code history-lost} is pending for 10 s. */
+    private static final int ROUNDS_BEYOND_PENDING = 14;
+
+    private static final String LOSS = "came back without data";
 
     final G group;
     private final long startedAt = System.nanoTime();
@@ -43,6 +50,53 @@ abstract class GroupCheck<G extends RaftProcesses> {
     }
 
     abstract void awaitWrites() throws Exception;
+
+    /** Restarts the whole group on its data, and keeps every state machine from applying the log for a while. */
+    void aSlowReplayIsNoLoss(NotifyingAgent agent) throws Exception {
+        group.killAll();
+        for (String member : RaftMember.FOUNDERS) {
+            group.start(member, true);
+        }
+        await("a leader that has applied nothing", this::hasLeader);
+        awaitScrapes(agent, ROUNDS_BEYOND_PENDING);
+        JsonObject held = group.reply(group.leader());
+        System.out.println("The leader replies: " + held);
+        expect(held.getLong("applied_index") < held.getLong("commit_index"), "the replay is still held");
+        for (String member : RaftMember.FOUNDERS) {
+            group.send(member, RaftProcesses.RESUME);
+        }
+        await("ready after the replay", () -> areReady(RaftMember.FOUNDERS));
+        awaitScrapes(agent, 2);
+        expect(
+                agent.conditions.stream().noneMatch(each -> each.startsWith("history-"))
+                        && agent.messages.stream().noneMatch(text -> text.contains(LOSS)),
+                "nothing about lost data, but got " + agent.conditions + " and " + agent.messages);
+    }
+
+    private boolean hasLeader() {
+        try {
+            return group.leader() != null;
+        } catch (IOException starting) {
+            return false;
+        }
+    }
+
+    /** Nothing may write meanwhile, because the condition ends at the old index. */
+    void anEmptyGroupPages(NotifyingAgent agent) throws Exception {
+        group.killAll();
+        for (String member : RaftMember.FOUNDERS) {
+            group.empty(member);
+        }
+        startAndExpectLoss(agent);
+    }
+
+    void startAndExpectLoss(NotifyingAgent agent) throws Exception {
+        start(RaftMember.FOUNDERS);
+        await("history-lost fires", () -> agent.conditions.contains("history-lost"));
+        awaitScrapes(agent, 2);
+        awaitOneMessage(agent, LOSS);
+        expect(agent.messages.stream().anyMatch(text -> text.contains("(page)") && text.contains(LOSS)), "it pages");
+    }
 
     void awaitScrapes(NotifyingAgent agent, int rounds) throws Exception {
         int until = agent.scrapes.get() + rounds * RaftMember.FOUNDERS.size();

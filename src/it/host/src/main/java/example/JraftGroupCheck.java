@@ -3,7 +3,7 @@ package example;
 import java.io.IOException;
 import java.util.List;
 
-/** Follows three SOFAJRaft processes through routine work and a stuck leader. It runs apart from {@link Host}, which has no protobuf. */
+/** Follows three SOFAJRaft processes through routine work, a stuck leader and a loss of data. It runs apart from {@link Host}, which has no protobuf. */
 public final class JraftGroupCheck extends GroupCheck<RaftProcesses> {
 
     private JraftGroupCheck(RaftProcesses group) {
@@ -16,7 +16,7 @@ public final class JraftGroupCheck extends GroupCheck<RaftProcesses> {
             JraftGroupCheck check = new JraftGroupCheck(group);
             check.start(RaftMember.FOUNDERS);
             check.routineWorkIsSilent();
-            check.overdueProposalsPageAndTheLeaderMayRestart();
+            check.aStuckLeaderAndLostDataPage();
         }
     }
 
@@ -49,7 +49,7 @@ public final class JraftGroupCheck extends GroupCheck<RaftProcesses> {
         await("no proposal waits", () -> group.reply(leader).getDouble("oldest_wait_seconds") == 0);
     }
 
-    private void overdueProposalsPageAndTheLeaderMayRestart() throws Exception {
+    private void aStuckLeaderAndLostDataPage() throws Exception {
         try (NotifyingAgent agent = watch("3m")) {
             String leader = leader();
             group.send(leader, JraftMember.HANG);
@@ -57,6 +57,9 @@ public final class JraftGroupCheck extends GroupCheck<RaftProcesses> {
                     agent, "(page): orders is down: the leader " + leader + " is not completing writes in time");
             await("only the leader is not ready", () -> group.health(leader) == 503 && areReady(except(leader)));
             await("its restart is approved", () -> agent.approvesRestartOf(leader));
+
+            aSlowReplayIsNoLoss(agent);
+            anEmptyGroupPages(agent);
         }
     }
 

@@ -59,6 +59,7 @@ public final class JraftMember {
                     }
                     case LOSE_CLOSURE -> log.losesClosure.set(true);
                     case HANG -> log.gate = new CompletableFuture<>();
+                    case RaftProcesses.RESUME -> log.gate.complete(null);
                     case SHUT_DOWN -> node.shutdown();
                     default -> throw new IllegalArgumentException("no such command: " + command);
                 }
@@ -99,7 +100,9 @@ public final class JraftMember {
     private static final class Log extends StateMachineAdapter {
 
         final AtomicBoolean losesClosure = new AtomicBoolean();
-        volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+        volatile CompletableFuture<Void> gate = Boolean.getBoolean(RaftProcesses.HOLDS_REPLAY)
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedFuture(null);
 
         @Override
         public void onApply(Iterator entries) {

@@ -5,11 +5,14 @@ import io.quorumwatch.AgentOptions;
 import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Incident;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -18,6 +21,9 @@ final class NotifyingAgent implements AutoCloseable {
 
     /** The title of each message. */
     final List<String> messages = new CopyOnWriteArrayList<>();
+
+    /** Every condition that has been part of an incident. */
+    final Set<String> conditions = ConcurrentHashMap.newKeySet();
 
     final AtomicInteger scrapes = new AtomicInteger();
     private final Vertx vertx = Vertx.vertx();
@@ -44,6 +50,10 @@ final class NotifyingAgent implements AutoCloseable {
                         .put("thresholds", JsonObject.of("voter-unwatched", JsonObject.of("warning", "1s")))));
         vertx.deployVerticle(agent).await();
         vertx.eventBus().localConsumer(Addresses.reading("orders"), reading -> scrapes.incrementAndGet());
+        vertx.eventBus()
+                .<Incident>localConsumer(
+                        Addresses.INCIDENT,
+                        incident -> incident.body().conditions().forEach(each -> conditions.add(each.condition())));
     }
 
     HealthStatus status() {

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 
 /**
- * Follows three Apache Ratis processes through routine work and five faults. Each process has an agent for its own readiness, and an agent
+ * Follows three Apache Ratis processes through routine work and six faults. Each process has an agent for its own readiness, and an agent
  * outside them notifies. That agent is replaced between faults, so that the check need not wait for its recovery periods.
  */
 final class RaftGroupCheck extends GroupCheck<RatisProcesses> {
@@ -22,6 +22,7 @@ final class RaftGroupCheck extends GroupCheck<RatisProcesses> {
             FutureTask<Void> leaderFaults = new FutureTask<>(() -> {
                 RaftGroupCheck check = new RaftGroupCheck(second);
                 check.start(RaftMember.FOUNDERS);
+                check.aRestoredBackupPages();
                 second.startWriting();
                 check.aStuckLeaderPagesAndItsRestartRepairs();
                 check.anAddedVoterAndAKilledLeaderWarn();
@@ -70,6 +71,29 @@ final class RaftGroupCheck extends GroupCheck<RatisProcesses> {
             await("the last member is not ready", () -> group.health(leader) == 503);
             expect(agent.status() == HealthStatus.NOT_READY, "not_ready without a majority");
             expectMessages(agent, 2);
+
+            group.stopWriting();
+            aSlowReplayIsNoLoss(agent);
+        }
+    }
+
+    /** The restored group elects its leader in a higher term, so only its {@code lifecycle} tells the loss from a replay. */
+    private void aRestoredBackupPages() throws Exception {
+        try (NotifyingAgent agent = watch("3m")) {
+            for (String member : RaftMember.FOUNDERS) {
+                group.backUp(member);
+            }
+            group.startWriting();
+            await("writes that the backup lacks", () -> group.writes.get() > 10);
+            group.stopWriting();
+            awaitScrapes(agent, 2);
+            System.out.println("Before the restore, the leader replies: " + group.reply(group.leader()));
+            group.killAll();
+            for (String member : RaftMember.FOUNDERS) {
+                group.restore(member);
+            }
+            startAndExpectLoss(agent);
+            System.out.println("After it: " + group.reply(group.leader()));
         }
     }
 

@@ -1,5 +1,7 @@
 package example;
 
+import io.quorumwatch.raft.RaftLifecycle;
+import io.quorumwatch.raft.RaftReply;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,14 +24,15 @@ import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.TimeDuration;
 
 /**
- * The process of one Apache Ratis member. Its arguments are its name, the group's first port and the group's directory. Any input makes
- * its state machine hang, and the end of its input ends it, so that it never outlives the check.
+ * The process of one Apache Ratis member. Its arguments are its name, the group's first port and the group's directory. Each byte of its
+ * input is a command, and the end of its input ends it, so that it never outlives the check.
  */
 public final class RaftMember {
 
     static final String HOST = "127.0.0.1";
     static final RaftGroupId GROUP = RaftGroupId.valueOf(new UUID(1, 1));
     static final List<String> FOUNDERS = List.of("n1", "n2", "n3");
+    static final int HANG = 'h';
 
     private RaftMember() {}
 
@@ -40,16 +43,27 @@ public final class RaftMember {
             Log log = new Log();
             RaftServer server = start(name, firstPort, Path.of(arguments[2]), log);
             RaftServer.Division member = server.getDivision(GROUP);
-            RaftRoutes.serve(Vertx.vertx(), name, () -> RaftAdapter.reply(member), HOST, httpPort(name, firstPort))
+            RaftRoutes.serve(Vertx.vertx(), name, () -> reply(member), HOST, httpPort(name, firstPort))
                     .await();
-            while (System.in.read() >= 0) {
-                log.gate = new CompletableFuture<>();
+            for (int command = System.in.read(); command >= 0; command = System.in.read()) {
+                switch (command) {
+                    case HANG -> log.gate = new CompletableFuture<>();
+                    case RaftProcesses.RESUME -> log.gate.complete(null);
+                    default -> throw new IllegalArgumentException("no such command: " + command);
+                }
             }
         } catch (IOException | RuntimeException failure) {
             System.err.println("The member failed: " + failure);
         } finally {
             Runtime.getRuntime().halt(0);
         }
+    }
+
+    static RaftReply reply(RaftServer.Division member) {
+        // Ask first, so that the indexes in the reply are no older than the answer.
+        boolean hasAppliedLog = member.getInfo().isLeaderReady();
+        RaftReply reply = RaftAdapter.reply(member);
+        return hasAppliedLog ? reply.setLifecycle(RaftLifecycle.RUNNING) : reply;
     }
 
     /** Starts a member that is no founder. It waits until the leader adds it. */
@@ -98,7 +112,9 @@ public final class RaftMember {
     /** Applies an entry once its gate is open. */
     private static final class Log extends BaseStateMachine {
 
-        volatile CompletableFuture<Void> gate = CompletableFuture.completedFuture(null);
+        volatile CompletableFuture<Void> gate = Boolean.getBoolean(RaftProcesses.HOLDS_REPLAY)
+                ? new CompletableFuture<>()
+                : CompletableFuture.completedFuture(null);
 
         @Override
         public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {

@@ -14,9 +14,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 
 /** The processes of a Raft group, with real sockets. */
 class RaftProcesses implements AutoCloseable {
+
+    /** The command that lets a member's state machine continue. */
+    static final int RESUME = 'r';
+
+    /** The property of a member whose state machine waits for {@link #RESUME} from its start. */
+    static final String HOLDS_REPLAY = "host.holds-replay";
 
     private static final int PORTS = 8;
 
@@ -54,6 +61,10 @@ class RaftProcesses implements AutoCloseable {
     }
 
     void start(String name) throws IOException {
+        start(name, false);
+    }
+
+    void start(String name, boolean holdsReplay) throws IOException {
         processes.put(
                 name,
                 new ProcessBuilder(
@@ -65,6 +76,7 @@ class RaftProcesses implements AutoCloseable {
                                 "-XX:+UnlockDiagnosticVMOptions",
                                 "-XX:-BytecodeVerificationRemote",
                                 "-Dquorumwatch.skip-warm-up=true",
+                                "-D" + HOLDS_REPLAY + "=" + holdsReplay,
                                 "-Dorg.slf4j.simpleLogger.log.org.apache.ratis=error",
                                 // SOFAJRaft leaves logs and a native library in these.
                                 "-Duser.home=" + directory.toAbsolutePath(),
@@ -83,6 +95,30 @@ class RaftProcesses implements AutoCloseable {
 
     void kill(String name) {
         processes.remove(name).destroyForcibly().onExit().join();
+    }
+
+    void killAll() {
+        List.copyOf(processes.keySet()).forEach(this::kill);
+    }
+
+    /** Copies a member's data, which must not change meanwhile. */
+    void backUp(String name) throws IOException {
+        Path data = directory.resolve(name);
+        try (Stream<Path> files = Files.walk(data)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, directory.resolve(name + ".backup").resolve(data.relativize(file)));
+            }
+        }
+    }
+
+    /** Leaves a stopped member without data. */
+    void empty(String name) throws IOException {
+        Files.move(directory.resolve(name), directory.resolve(name + ".lost"));
+    }
+
+    void restore(String name) throws IOException {
+        empty(name);
+        Files.move(directory.resolve(name + ".backup"), directory.resolve(name));
     }
 
     void send(String name, int command) throws IOException {
@@ -133,7 +169,6 @@ class RaftProcesses implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-
-        List.copyOf(processes.keySet()).forEach(this::kill);
+        killAll();
     }
 }

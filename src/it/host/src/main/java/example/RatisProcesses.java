@@ -3,7 +3,9 @@ package example;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +26,7 @@ final class RatisProcesses extends RaftProcesses {
     private final List<RaftServer> newcomers = new ArrayList<>();
     private final ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
     private final RaftClient client;
+    private Future<?> writing = CompletableFuture.completedFuture(null);
 
     RatisProcesses(int lowestPort) throws IOException {
         super(RaftMember.class, lowestPort);
@@ -40,7 +43,7 @@ final class RatisProcesses extends RaftProcesses {
     }
 
     void blockStateMachine(String name) throws IOException {
-        send(name, 1);
+        send(name, RaftMember.HANG);
     }
 
     /** Adds a voter through the library's own API. It runs in this process, and has no reply. */
@@ -54,7 +57,11 @@ final class RatisProcesses extends RaftProcesses {
     }
 
     void startWriting() {
-        var unused = writer.scheduleWithFixedDelay(this::write, 0, 200, TimeUnit.MILLISECONDS);
+        writing = writer.scheduleWithFixedDelay(this::write, 0, 200, TimeUnit.MILLISECONDS);
+    }
+
+    void stopWriting() {
+        writing.cancel(false);
     }
 
     private void write() {
