@@ -42,6 +42,8 @@ fleet:
   # across upgrades. Tools that render the chart without a cluster would replace it each time, so they need this value.
   tlsSecret: ""
   insecurePlaintext: false
+  # CIDR ranges beside the agents that may connect to the fleet's ports, such as those of subscribers.
+  allow: []
 
 # Completes the DNS names of a fleet's agents and of discovered pods.
 clusterDomain: cluster.local

@@ -49,6 +49,9 @@
 {{- end -}}
 listen: 0.0.0.0:5701
 peers: {{ include "quorumwatch.name" . }}-headless.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
+{{- with $fleet.allow }}
+allow: {{ toJson . }}
+{{- end }}
 size: {{ $fleet.agents }}
 replicas: {{ $fleet.replicas }}
 {{- if not $fleet.insecurePlaintext }}

@@ -20,6 +20,9 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "quorumwatch.selector" . | nindent 14 }}
+        {{- range .Values.fleet.allow }}
+        - ipBlock: {cidr: {{ quote . }}}
+        {{- end }}
     {{- end }}
     {{- if .Values.guard.enabled }}
     # The API server's address is not known to the chart. The port requires the guard's token.

@@ -1,7 +1,7 @@
 {{- $config := include "quorumwatch.config" . | fromYaml }}
 {{- $fleet := .Values.fleet.enabled }}
 {{- $pods := include "quorumwatch.pods" . | fromYaml }}
-{{- $needsRestart := .Values.reloadOnChange | ternary (list $config.agent.id $config.http (omit ($config.fleet | default dict) "size")) (list $config .Values.files) }}
+{{- $needsRestart := .Values.reloadOnChange | ternary (list $config.agent.id $config.http (omit ($config.fleet | default dict) "size" "allow")) (list $config .Values.files) }}
 {{- $repository := required "image.repository is required: build conf/Containerfile and push it" .Values.image.repository -}}
 apiVersion: apps/v1
 kind: StatefulSet

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.server.WebConfig;
 import io.quorumwatch.internal.time.VirtualVertx;
 import io.vertx.core.json.JsonObject;
@@ -210,7 +211,8 @@ class AgentDiscoveryVertxTest {
     void membersBeyondTheLimitAreRefusedWithAConditionUntilItIsRaised() throws Exception {
         names(0, 1);
         start("");
-        AgentConfig limited = agent.config(discovered("")).withAgent(new AgentSettings("test", null, 2));
+        AgentConfig limited =
+                agent.config(discovered("")).withAgent(new AgentSettings("test", null, 2, AllowedHosts.NONE));
         assertThat(time.await(agent.agent().reload(limited))).isNull();
 
         names(0, 1, 2);

@@ -136,11 +136,16 @@ public record AgentConfig(
      * @param id the agent's name in logs, metrics and health; the host name by default
      * @param journalDirectory where what must survive a restart is kept; null when it is switched off ({@code none})
      * @param maxMembers the most members that the agent monitors, over all clusters
+     * @param fleetAllow the hosts beside its peers that may connect to its membership port
      * @hidden
      */
-    public record AgentSettings(String id, @Nullable Path journalDirectory, int maxMembers) {
+    public record AgentSettings(String id, @Nullable Path journalDirectory, int maxMembers, AllowedHosts fleetAllow) {
 
         public static final int DEFAULT_MAX_MEMBERS = 20_000;
+
+        AgentSettings withFleetAllow(AllowedHosts hosts) {
+            return new AgentSettings(id, journalDirectory, maxMembers, hosts);
+        }
     }
 
     /**

@@ -40,7 +40,7 @@ final class AgentReader {
         NotifySettings notification = NotifyReader.read(root.section("notify"), files);
         List<ClusterConfig> clusters = new ClusterReader(vocabulary, files, defaults).readAll(root, embedded);
         List<Maintenance> maintenance = MaintenanceReader.readAll(root.items("maintenance"));
-        FleetConfig fleet = FleetReader.read(
+        FleetReader.Fleet fleet = FleetReader.read(
                 root.find("fleet"), files, agent.id(), agentSection.keys().contains("id"));
         GuardConfig guard =
                 KubernetesReader.guard(root.find("guard"), files, clusters, agent.journalDirectory() != null);
@@ -50,7 +50,16 @@ final class AgentReader {
             healthListen.refuse("a port that neither http.listen nor guard.listen has");
         }
         root.close();
-        return new AgentConfig(agent, http, notification, clusters, maintenance, fleet, guard);
+        return fleet == null
+                ? new AgentConfig(agent, http, notification, clusters, maintenance, null, guard)
+                : new AgentConfig(
+                        agent.withFleetAllow(fleet.allow()),
+                        http,
+                        notification,
+                        clusters,
+                        maintenance,
+                        fleet.config(),
+                        guard);
     }
 
     private static AgentSettings agent(Section section) {
@@ -63,7 +72,8 @@ final class AgentReader {
         return new AgentSettings(
                 name == null ? "" : name,
                 journal == null ? AgentConfig.USUAL_JOURNAL : journal(journal),
-                maxMembers == null ? AgentSettings.DEFAULT_MAX_MEMBERS : maxMembers.intValue());
+                maxMembers == null ? AgentSettings.DEFAULT_MAX_MEMBERS : maxMembers.intValue(),
+                AllowedHosts.NONE);
     }
 
     /** The journal is the agent's own state and no part of the configuration: it starts from the working directory. */

@@ -11,12 +11,15 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hosts of a member list that the agent may contact. Names are not resolved, because the answer could change before the connection.
+ * The hosts of a member list that the agent may contact, or those that may connect to its fleet. It resolves no names, because the answer could
+ * change before the connection.
  *
  * @param patterns IP addresses, CIDR ranges, host names and {@code *.DOMAIN}
  * @hidden
  */
 public record AllowedHosts(List<String> patterns) {
+
+    public static final AllowedHosts NONE = new AllowedHosts(List.of());
 
     private static final Pattern NAME =
             Pattern.compile("(\\*\\.)?([\\w-]{1,63}\\.){0,20}(?!\\d+\\.?$)[\\w-]{1,63}\\.?");
@@ -36,15 +39,25 @@ public record AllowedHosts(List<String> patterns) {
     public boolean covers(String host) {
         InetAddress address = address(host);
         if (address != null) {
-            return patterns.stream()
-                    .map(AllowedHosts::range)
-                    .anyMatch(range -> range != null && range.matches(new InetSocketAddress(address, 0)));
+            return covers(address);
         }
         String name = canonical(host);
         return patterns.stream()
                 .filter(NAME.asMatchPredicate())
                 .map(AllowedHosts::canonical)
                 .anyMatch(each -> each.startsWith("*") ? name.endsWith(each.substring(1)) : name.equals(each));
+    }
+
+    /** Whether an address or range covers the address. */
+    public boolean covers(InetAddress address) {
+        return patterns.stream()
+                .map(AllowedHosts::range)
+                .anyMatch(range -> range != null && range.matches(new InetSocketAddress(address, 0)));
+    }
+
+    /** The patterns that are no address or range. */
+    public List<String> names() {
+        return patterns.stream().filter(pattern -> range(pattern) == null).toList();
     }
 
     private static String canonical(String name) {

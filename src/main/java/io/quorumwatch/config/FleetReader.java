@@ -3,6 +3,7 @@ package io.quorumwatch.config;
 import io.quorumwatch.config.FleetConfig.Endpoint;
 import io.quorumwatch.config.FleetConfig.Tls;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -14,6 +15,10 @@ final class FleetReader {
     private static final int DEFAULT_PORT = 5701;
     private static final int EVENT_BUS_OFFSET = 100;
     private static final String PEERS = "a DNS name or a list of the agents' addresses";
+    private static final String ALLOWED = "an IP address, a CIDR range or a host name";
+
+    /** The section. {@link FleetConfig} is API and cannot grow, so it lacks {@code allow}. */
+    record Fleet(FleetConfig config, AllowedHosts allow) {}
 
     private FleetReader() {}
 
@@ -22,7 +27,7 @@ final class FleetReader {
      *
      * @param explicitId whether the agent id is configured, instead of being the host name
      */
-    static @Nullable FleetConfig read(@Nullable Setting fleet, FilePaths files, String agentId, boolean explicitId) {
+    static @Nullable Fleet read(@Nullable Setting fleet, FilePaths files, String agentId, boolean explicitId) {
         if (fleet == null || fleet.isNothing()) {
             return null;
         }
@@ -32,6 +37,7 @@ final class FleetReader {
         Endpoint membership = endpoint(keys, listen, listen);
         Endpoint eventBus = eventBus(keys.section("event-bus"), membership);
         List<ListenAddress> peers = peers(keys.require("peers", PEERS), listen.port());
+        AllowedHosts allow = allow(keys.find("allow"));
         Setting replicasKey = keys.find("replicas");
         Long replicas = replicasKey == null ? null : replicasKey.wholeNumber(1, 100);
         Setting sizeKey = keys.find("size");
@@ -54,8 +60,26 @@ final class FleetReader {
             return null;
         }
         int count = replicas == null ? FleetConfig.DEFAULT_REPLICAS : replicas.intValue();
-        return new FleetConfig(
-                name, membership, eventBus, peers, count, tls, waived, size == null ? 0 : size.intValue());
+        return new Fleet(
+                new FleetConfig(
+                        name, membership, eventBus, peers, count, tls, waived, size == null ? 0 : size.intValue()),
+                allow);
+    }
+
+    private static AllowedHosts allow(@Nullable Setting setting) {
+        if (setting == null || setting.isNothing()) {
+            return AllowedHosts.NONE;
+        }
+        List<String> patterns = new ArrayList<>();
+        for (Setting item : setting.isList() ? setting.items() : List.of(setting)) {
+            String text = item.text(ALLOWED);
+            if (text != null && AllowedHosts.isValid(text) && !text.startsWith("*")) {
+                patterns.add(text);
+            } else if (text != null) {
+                item.refuse(ALLOWED);
+            }
+        }
+        return new AllowedHosts(patterns);
     }
 
     /** Agents that share a host differ only in their port. */

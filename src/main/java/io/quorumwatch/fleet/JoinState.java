@@ -18,8 +18,12 @@ final class JoinState {
 
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 
+    /** The limit while the transport still joins. Peers hold the connection of a new agent until their DNS has its address. */
+    static final Duration ADMISSION_TIMEOUT = Duration.ofMinutes(1);
+
     private boolean joining = true;
     private boolean starting = true;
+    private boolean awaitedAdmission;
     private int configuredSize;
     private long waitedNanos;
 
@@ -54,7 +58,9 @@ final class JoinState {
                 || peers.size() + 1 >= Math.max(membership.expected(), configuredSize)
                 || peers.stream().anyMatch(peer -> !peer.joining());
         boolean unconfirmed = holdsIncidents && peers.isEmpty();
-        joining = (!connected || !informed || unconfirmed) && waitedNanos < TIMEOUT.toNanos();
+        awaitedAdmission |= starting && membership.joining() && waitedNanos >= TIMEOUT.toNanos();
+        Duration limit = starting && awaitedAdmission ? ADMISSION_TIMEOUT : TIMEOUT;
+        joining = (!connected || !informed || unconfirmed) && waitedNanos < limit.toNanos();
         starting &= joining;
     }
 }

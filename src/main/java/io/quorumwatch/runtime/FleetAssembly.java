@@ -75,6 +75,7 @@ final class FleetAssembly {
         this.active = active;
         this.discovery = discovery;
         config = active.requested();
+        transport.allow(config.agent().fleetAllow());
         announced = config;
         replicas = Objects.requireNonNull(config.fleet()).replicas();
         assigned = config.clusters().stream().map(ClusterConfig::name).collect(Collectors.toSet());
@@ -139,6 +140,7 @@ final class FleetAssembly {
         List<ClusterMemory> before = configuredPlans.values().stream()
                 .map(plan -> ClusterMemory.of(plan, Instant.MIN, null, List.of()))
                 .toList();
+        transport.allow(next.agent().fleetAllow());
         SharedConfig shared = share(next);
         Map<String, String> renames = new HashMap<>(Successors.of(before, configuredPlans.values()));
         renames.entrySet().removeIf(each -> each.getKey().equals(each.getValue()));

@@ -326,6 +326,7 @@ fleet:
   keys:
     listen: {is: text, description: "The membership address."}
     peers: {is: texts, description: "The agents' membership addresses, or a DNS name for all of them."}
+    allow: {is: texts, description: "Further addresses, CIDR ranges or host names that may connect to the membership address, such as subscribers."}
     advertise: &advertise {is: text, description: "The address that peers connect to, behind NAT."}
     name: {is: text, description: "This agent's unique name. Default: agent.id, or the host name."}
     size: {is: integer, description: "The number of agents, for the majority of a reservation and the wait at a start. Default: the most peers seen."}

@@ -14,6 +14,16 @@ class FleetReaderTest {
     private static final String TLS = "tls: {ca-file: agent.pem, cert-file: agent.pem, key-file: agent.key}";
 
     @Test
+    void readsAllowedHostsAndAppliesThemWithoutARestart() throws Exception {
+        String fleet = "fleet: {listen: 127.0.0.1, peers: 127.0.0.1%s}";
+        AgentConfig allowing = parse(fleet.formatted(", allow: [10.0.2.0/24, shop.test]"));
+
+        assertThat(allowing.agent().fleetAllow().patterns()).containsExactly("10.0.2.0/24", "shop.test");
+        assertThat(parse(fleet.formatted("")).needingRestart(allowing)).isEmpty();
+        assertThatThrownBy(() -> parse(fleet.formatted(", allow: '*.test'"))).hasMessageContaining("a CIDR range");
+    }
+
+    @Test
     void agentsOnOneHostGetDistinctNamesAndEventBusPorts() throws Exception {
         for (int port = 5701; port <= 5703; port++) {
             FleetConfig fleet = parse("""

@@ -6,6 +6,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.testing.Records;
@@ -62,7 +63,7 @@ class MemberLimitTest {
     /** Each string is a cluster and each letter a member. */
     private List<String> admit(int limit, String... clusters) {
         AgentConfig wanted = Records.agentConfig(
-                new AgentSettings("test", null, limit),
+                new AgentSettings("test", null, limit, AllowedHosts.NONE),
                 HttpSettings.DISABLED,
                 new NotifySettings(List.of(), List.of()),
                 IntStream.range(0, clusters.length)

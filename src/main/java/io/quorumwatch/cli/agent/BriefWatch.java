@@ -5,6 +5,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.profile.Profiles;
 import java.net.URI;
@@ -24,7 +25,7 @@ public final class BriefWatch {
     public BriefWatch(AgentConfig config, Duration length) {
         this.length = length;
         this.config = config.withAgent(new AgentSettings(
-                        config.agent().id(), null, config.agent().maxMembers()))
+                        config.agent().id(), null, config.agent().maxMembers(), AllowedHosts.NONE))
                 .withHttp(new HttpSettings("127.0.0.1", 0, null, true, null, null, null, List.of()))
                 .withFleet(null)
                 .withNotification(new NotifySettings(List.of(), List.of()));

@@ -3,6 +3,7 @@ package io.quorumwatch.cli.replay;
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.AgentClock;
@@ -84,7 +85,8 @@ public final class Recorder extends VerticleBase {
                 .compose(scraping -> vertx.deployVerticle(followers))
                 .compose(following -> vertx.deployVerticle(discovery))
                 .compose(deployed -> discovery.watch(new AgentConfig(
-                        new AgentConfig.AgentSettings("record", null, AgentConfig.AgentSettings.DEFAULT_MAX_MEMBERS),
+                        new AgentConfig.AgentSettings(
+                                "record", null, AgentConfig.AgentSettings.DEFAULT_MAX_MEMBERS, AllowedHosts.NONE),
                         new AgentConfig.HttpSettings("", 0, null, true, null, null, null, List.of()),
                         new AgentConfig.NotifySettings(List.of(), List.of()),
                         clusters,

@@ -1,5 +1,6 @@
 package io.quorumwatch.fleet.transport;
 
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.internal.time.OnContext;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -74,6 +75,9 @@ public abstract class FleetTransport extends VerticleBase {
      * Sends a message to every other live agent. It is dropped for an agent whose queue is full, and for all if it exceeds the size limit.
      */
     public abstract void publish(String topic, Buffer body);
+
+    /** Admits new connections from these hosts too, beside those of the peers. May be called from any thread, also before the start. */
+    public void allow(AllowedHosts hosts) {}
 
     /**
      * Sends a request to one agent, which may be this one.

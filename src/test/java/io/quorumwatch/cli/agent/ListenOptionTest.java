@@ -8,6 +8,7 @@ import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.testing.Records;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +19,7 @@ class ListenOptionTest {
 
     private static final Path WEB = Path.of("web.yaml");
     private static final AgentConfig CONFIG = Records.agentConfig(
-            new AgentSettings("a", null, AgentSettings.DEFAULT_MAX_MEMBERS),
+            new AgentSettings("a", null, AgentSettings.DEFAULT_MAX_MEMBERS, AllowedHosts.NONE),
             Records.httpSettings("127.0.0.1", 9745, WEB),
             new NotifySettings(List.of(), List.of()),
             List.of());

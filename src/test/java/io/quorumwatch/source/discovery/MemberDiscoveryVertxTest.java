@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.AgentSettings;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.Access;
@@ -83,7 +84,7 @@ class MemberDiscoveryVertxTest implements DiscoveryListener {
 
     private static AgentConfig config(ClusterConfig... clusters) {
         return Records.agentConfig(
-                new AgentSettings("test", null, AgentSettings.DEFAULT_MAX_MEMBERS),
+                new AgentSettings("test", null, AgentSettings.DEFAULT_MAX_MEMBERS, AllowedHosts.NONE),
                 Records.httpSettings("127.0.0.1", 0, null),
                 new NotifySettings(List.of(), List.of()),
                 List.of(clusters));

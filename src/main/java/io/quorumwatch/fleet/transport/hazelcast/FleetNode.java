@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A clustered Vert.x instance that is a member of the fleet. */
-record FleetNode(Vertx vertx, FleetClusterManager manager, PeerDiscovery discovery) {
+record FleetNode(Vertx vertx, FleetClusterManager manager, PeerDiscovery discovery, JoinListener listener) {
 
     /** Whether clusters are assigned to a node. */
     enum Role {
@@ -27,23 +27,34 @@ record FleetNode(Vertx vertx, FleetClusterManager manager, PeerDiscovery discove
 
     /** Joins the peers, or starts alone and merges with them later. The future completes on an arbitrary thread. */
     static Future<FleetNode> join(FleetConfig config, Role role, PeerDiscovery.Resolver resolver) {
-        return join(config, role, resolver, new JoinListener());
+        return join(config, role, resolver, new KnownHosts(config.peers(), resolver), new JoinListener());
     }
 
     static Future<FleetNode> join(
-            FleetConfig config, Role role, PeerDiscovery.Resolver resolver, JoinListener listener) {
+            FleetConfig config, Role role, PeerDiscovery.Resolver resolver, KnownHosts known, JoinListener listener) {
         Promise<FleetNode> joined = Promise.promise();
         // Not a worker thread: a Vert.x instance must not be created on another one's context.
-        new Thread(() -> start(config, role, resolver, listener).onComplete(joined), "quorumwatch-fleet-join").start();
+        new Thread(
+                        () -> start(config, role, resolver, known, listener)
+                                .recover(failure ->
+                                        listener.closeGate().transform(closed -> Future.failedFuture(failure)))
+                                .onComplete(joined),
+                        "quorumwatch-fleet-join")
+                .start();
         return joined.future();
     }
 
     private static Future<FleetNode> start(
-            FleetConfig config, Role role, PeerDiscovery.Resolver resolver, JoinListener listener) {
+            FleetConfig config, Role role, PeerDiscovery.Resolver resolver, KnownHosts known, JoinListener listener) {
         try {
             ResolvedEndpoint membership = ResolvedEndpoint.of(config.membership());
             ResolvedEndpoint eventBus = ResolvedEndpoint.of(config.eventBus());
             PeerDiscovery discovery = new PeerDiscovery(config.peers(), membership.advertise(), resolver);
+            if (role == Role.AGENT) {
+                GatedPort gate = GatedPort.open(membership.listen(), known);
+                listener.opened(gate);
+                membership = new ResolvedEndpoint(gate.inner(), membership.advertise());
+            }
             FleetClusterManager manager = new FleetClusterManager(
                     HazelcastSettings.create(membership, discovery).addListenerConfig(new ListenerConfig(listener)));
             VertxOptions options = new VertxOptions().setEventBusOptions(eventBusOptions(eventBus, config.tls()));
@@ -61,7 +72,7 @@ record FleetNode(Vertx vertx, FleetClusterManager manager, PeerDiscovery discove
                         BusCodec.registerAll(vertx.eventBus()
                                 .serializableChecker(type -> false)
                                 .clusterSerializableChecker(type -> false));
-                        return new FleetNode(vertx, manager, discovery);
+                        return new FleetNode(vertx, manager, discovery, listener);
                     });
         } catch (LinkageError e) {
             return Future.failedFuture("a fleet requires com.hazelcast:hazelcast 5.7 or later: " + e);
@@ -101,6 +112,7 @@ record FleetNode(Vertx vertx, FleetClusterManager manager, PeerDiscovery discove
                         .whenCompleteAsync((done, failure) -> manager.getHazelcastInstance()
                                 .getLifecycleService()
                                 .terminate()))
+                .transform(left -> listener.closeGate())
                 .otherwiseEmpty();
     }
 }

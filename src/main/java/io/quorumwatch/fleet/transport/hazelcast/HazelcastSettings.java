@@ -27,13 +27,14 @@ final class HazelcastSettings {
     /**
      * The defaults suit a data grid: a minute to remove a member and five to merge. The mastership claim timeout must stay long: it is also
      * the claim's number of attempts, and a member that has not yet noticed the loss of the master is expelled when they run out.
+     * A join may last as long as the peers' {@link MembershipGate} waits for DNS.
      */
     private static final Map<String, String> TIMING = Map.of(
             "hazelcast.heartbeat.interval.seconds", "1",
             "hazelcast.max.no.heartbeat.seconds", "10",
             "hazelcast.member.list.publish.interval.seconds", "5",
             "hazelcast.wait.seconds.before.join", "0",
-            "hazelcast.max.join.seconds", "20",
+            "hazelcast.max.join.seconds", "45",
             "hazelcast.merge.first.run.delay.seconds", "2",
             "hazelcast.merge.next.run.delay.seconds", "2",
             "hazelcast.graceful.shutdown.max.wait", "2");

@@ -1,5 +1,6 @@
 package io.quorumwatch.fleet.transport.hazelcast;
 
+import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.FleetConfig;
 import io.quorumwatch.fleet.transport.FleetTransport;
 import io.quorumwatch.fleet.transport.Membership;
@@ -32,12 +33,13 @@ public final class HazelcastTransport extends FleetTransport {
 
     private static final Logger logger = LoggerFactory.getLogger(HazelcastTransport.class);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
-    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(50);
     private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(4);
 
     private final FleetConfig config;
     private final AgentClock clock;
     private final PeerDiscovery.Resolver resolver;
+    private final KnownHosts knownHosts;
     private Future<FleetNode> node = Future.failedFuture("not started");
     private @Nullable JoinAttempt attempt;
 
@@ -58,6 +60,12 @@ public final class HazelcastTransport extends FleetTransport {
         this.config = config;
         this.clock = clock;
         this.resolver = resolver;
+        knownHosts = new KnownHosts(config.peers(), resolver);
+    }
+
+    @Override
+    public void allow(AllowedHosts hosts) {
+        knownHosts.allow(hosts);
     }
 
     @Override
@@ -151,7 +159,7 @@ public final class HazelcastTransport extends FleetTransport {
         if (stopped) {
             return Future.succeededFuture();
         }
-        JoinAttempt next = new JoinAttempt(config, resolver, clock.nanos(), this::connect);
+        JoinAttempt next = new JoinAttempt(config, resolver, knownHosts, clock.nanos(), this::connect);
         attempt = next;
         node = next.result();
         var unused = Future.fromCompletionStage(node.toCompletionStage(), context)

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** One attempt to join the fleet. If it fails or is abandoned, its Hazelcast instance is terminated, which frees its ports for the next. */
 final class JoinAttempt {
 
-    /** Hazelcast itself gives up on its peers after 20 s, and starts alone. */
-    static final Duration TIMEOUT = Duration.ofMinutes(1);
+    /** Hazelcast itself gives up on its peers after 45 s, and starts alone. */
+    static final Duration TIMEOUT = Duration.ofSeconds(85);
 
     /** The next attempt starts after this long, even if the termination hangs too. */
     private static final Duration TERMINATION_TIMEOUT = Duration.ofSeconds(15);
@@ -31,14 +31,19 @@ final class JoinAttempt {
 
     /** {@code connect} deploys the agent's verticles on the node, which is part of the attempt. */
     JoinAttempt(
-            FleetConfig config, PeerDiscovery.Resolver resolver, long nanos, Function<FleetNode, Future<?>> connect) {
+            FleetConfig config,
+            PeerDiscovery.Resolver resolver,
+            KnownHosts known,
+            long nanos,
+            Function<FleetNode, Future<?>> connect) {
         startedNanos = nanos;
-        work = FleetNode.join(config, FleetNode.Role.AGENT, resolver, listener).compose(joined -> {
-            node = joined;
-            return decided.get()
-                    ? joined.close().compose(closed -> Future.failedFuture("abandoned"))
-                    : connect.apply(joined).map(joined);
-        });
+        work = FleetNode.join(config, FleetNode.Role.AGENT, resolver, known, listener)
+                .compose(joined -> {
+                    node = joined;
+                    return decided.get()
+                            ? joined.close().compose(closed -> Future.failedFuture("abandoned"))
+                            : connect.apply(joined).map(joined);
+                });
         var unused = work.onComplete(this::succeed, this::fail);
     }
 
@@ -88,6 +93,7 @@ final class JoinAttempt {
             if (joined != null) {
                 joined.close().await();
             }
+            listener.closeGate().await();
         } finally {
             terminated.complete(null);
         }

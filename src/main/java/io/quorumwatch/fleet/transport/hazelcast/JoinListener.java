@@ -5,6 +5,7 @@ import com.hazelcast.core.HazelcastInstanceAware;
 import com.hazelcast.core.LifecycleEvent;
 import com.hazelcast.core.LifecycleListener;
 import com.hazelcast.logging.LogEvent;
+import io.vertx.core.Future;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.logging.Level;
@@ -23,6 +24,7 @@ final class JoinListener implements LifecycleListener, HazelcastInstanceAware {
     private final Set<String> errors = new CopyOnWriteArraySet<>();
 
     private volatile @Nullable HazelcastInstance instance;
+    private volatile @Nullable GatedPort gate;
 
     @Override
     public void setHazelcastInstance(HazelcastInstance starting) {
@@ -34,6 +36,16 @@ final class JoinListener implements LifecycleListener, HazelcastInstanceAware {
     @Nullable
     HazelcastInstance instance() {
         return instance;
+    }
+
+    void opened(GatedPort port) {
+        gate = port;
+    }
+
+    /** Frees the membership port of an agent. It may be called more than once. */
+    Future<Void> closeGate() {
+        GatedPort port = gate;
+        return port == null ? Future.succeededFuture() : port.close();
     }
 
     @Override
