@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 
 /**
- * Follows three Apache Ratis processes through routine work and six faults. Each process has an agent for its own readiness, and an agent
+ * Follows three Apache Ratis processes through routine work and seven faults. Each process has an agent for its own readiness, and an agent
  * outside them notifies. That agent is replaced between faults, so that the check need not wait for its recovery periods.
  */
 final class RaftGroupCheck extends GroupCheck<RatisProcesses> {
@@ -74,6 +74,7 @@ final class RaftGroupCheck extends GroupCheck<RatisProcesses> {
 
             group.stopWriting();
             aSlowReplayIsNoLoss(agent);
+            anEmptyGroupPages(agent);
         }
     }
 

@@ -285,6 +285,20 @@ class HistoryLostTest {
         scene.expect(HISTORY_LOST, expected);
     }
 
+    /** Apache Ratis numbers its first entry 0. */
+    @ParameterizedTest
+    @CsvSource({"1, FIRING", "8, UNKNOWN"})
+    void anIdleApplicationsGroupPagesAtIndexZero(int term, VerdictState expected) {
+        scene.all(actor -> actor.says(Signal.TERM, 7));
+        watchAs("raft");
+
+        scene.all(actor -> actor.says(Signal.TERM, term));
+        scene.all(actor -> actor.commits(0));
+        comeBackWith(0, 1, 2, 3);
+
+        scene.expect(HISTORY_LOST, expected);
+    }
+
     @Test
     void aLaterElectionDoesNotTakeBackTheLossOfAnApplicationsGroup() {
         anApplicationsGroupPagesIfItsTermIsNotNewOrItSaysThatItRuns(7, false, VerdictState.FIRING);
