@@ -48,7 +48,7 @@ record ClusterRecord(
     StoredPosition storedPosition() {
         return position != null || members == null
                 ? position
-                : new StoredPosition("", members.majorityPosition(), false, 0, List.of());
+                : new StoredPosition("", members.majorityPosition(), false, 0, members.at(), List.of());
     }
 
     boolean has(Observation other) {

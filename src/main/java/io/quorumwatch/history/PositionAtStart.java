@@ -1,6 +1,7 @@
 package io.quorumwatch.history;
 
 import io.quorumwatch.catalogue.StoredPosition;
+import io.quorumwatch.recovery.LastKnownMembers;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -19,14 +20,11 @@ record PositionAtStart(Set<String> addresses, StoredPosition position, Instant a
 
     /** Empty if the record has no position. */
     static Optional<PositionAtStart> of(ClusterRecord stored) {
-        long seenUntil =
-                stored.observations().stream().mapToLong(Observation::end).max().orElse(0);
-        Instant at = stored.members() == null
-                ? Instant.ofEpochMilli(seenUntil)
-                : stored.members().at();
+        LastKnownMembers members = stored.members();
         return Optional.ofNullable(stored.storedPosition())
                 .filter(position -> position.position() > 0)
-                .map(position -> new PositionAtStart(stored.addresses(), position, at));
+                .map(position -> new PositionAtStart(
+                        stored.addresses(), position, members == null ? position.at() : members.at()));
     }
 
     /** False if the position is outdated, or the name now means another cluster. */

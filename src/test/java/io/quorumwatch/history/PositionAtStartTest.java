@@ -14,7 +14,7 @@ class PositionAtStartTest {
     private static final Instant AT = Instant.parse("2027-01-01T00:00:00Z");
 
     private final PositionAtStart stored =
-            new PositionAtStart(Set.of("a", "b", "c"), new StoredPosition("revision", 500, true, 2, List.of()), AT);
+            new PositionAtStart(Set.of("a", "b", "c"), new StoredPosition("revision", 500, true, 2, AT, List.of()), AT);
 
     @Test
     void appliesToAClusterThatKeepsOneOfItsAddresses() {
@@ -30,6 +30,15 @@ class PositionAtStartTest {
     @Test
     void isOutdatedOnceAnAgentHasWatchedTheClusterServe() {
         assertThat(stored.appliesTo(stored.addresses(), servedFor(Duration.ofHours(1))))
+                .isFalse();
+    }
+
+    @Test
+    void isAsOldAsThePositionAlthoughAnotherAgentHasWatchedSince() {
+        ClusterRecord shared = new ClusterRecord(
+                stored.addresses(), servedFor(Duration.ofHours(1)).observations(), null, stored.position());
+
+        assertThat(PositionAtStart.of(shared).orElseThrow().appliesTo(stored.addresses(), shared))
                 .isFalse();
     }
 

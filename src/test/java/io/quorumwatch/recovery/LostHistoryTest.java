@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -60,7 +61,8 @@ class LostHistoryTest {
         replay.showSnapshots(snapshot -> {
             ClusterState state = snapshot.state();
             Instant now = state.reading().answeredAt();
-            known.set(LastKnownMembers.next(known.get(), state, now));
+            known.set(
+                    Objects.requireNonNullElse(LastKnownMembers.next(known.get(), state, now), LastKnownMembers.EMPTY));
             ObservedMember leader = state.soleLeader(now);
             if (leader != null
                     && pages(snapshot)

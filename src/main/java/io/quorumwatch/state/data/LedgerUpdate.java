@@ -51,6 +51,8 @@ final class LedgerUpdate {
             expireShortfall();
         } else {
             ledger.inherited = null;
+            ledger.shortfalls.clear();
+            ledger.restartedLog = null;
         }
         if (leader != null) {
             evaluateLeader(leader);
@@ -84,7 +86,8 @@ final class LedgerUpdate {
                 && !ledger.positions.containsKey(member.name())) {
             String signal = storedSignal.equals(positions.committed().word()) ? null : storedSignal;
             ledger.shortfalls.putIfAbsent(
-                    member.name(), new Shortfall(signal, stored.position(), termOf(stored), Double.NaN, false, until));
+                    member.name(),
+                    new Shortfall(signal, stored.position(), termOf(stored), Double.NaN, Double.NaN, false, until));
         }
     }
 
@@ -100,7 +103,9 @@ final class LedgerUpdate {
         double required = sameTenure
                 ? before.index()
                 : Math.max(before.index(), fall == null ? ledger.leaderIndex : fall.required());
-        if (reading.restarted() || (before.interrupted() && committedIndex() < required)) {
+        // A member that was given another address has no earlier scrape.
+        boolean afterGap = before.interrupted() || member.previousSuccess() == null;
+        if (reading.restarted() || (afterGap && committedIndex() < required)) {
             ledger.shortfalls.putIfAbsent(
                     member.name(),
                     new Shortfall(
@@ -108,6 +113,7 @@ final class LedgerUpdate {
                             required,
                             fall == null ? termOf(ledger.proven) : fall.term(),
                             revisionBeforeRestart(),
+                            fall == null ? revisionOf(ledger.proven) : fall.leaderRevision(),
                             !Objects.equals(before.identity(), reading.identity()),
                             fall == null ? now.plus(REPORTED_FOR) : fall.until()));
         }
@@ -139,7 +145,13 @@ final class LedgerUpdate {
             Shortfall own = ledger.shortfalls.get(member.name());
             if (ledger.fall == null && own != null && index < ledger.leaderIndex) {
                 ledger.fall = new Shortfall(
-                        null, ledger.leaderIndex, own.term(), own.revision(), own.identityChanged(), own.until());
+                        null,
+                        ledger.leaderIndex,
+                        own.term(),
+                        own.revision(),
+                        own.leaderRevision(),
+                        own.identityChanged(),
+                        own.until());
             }
             ledger.leaderIndex = index;
         }
@@ -157,7 +169,8 @@ final class LedgerUpdate {
     }
 
     private void expireShortfall() {
-        ledger.shortfalls.computeIfPresent(member.name(), (name, own) -> remaining(own));
+        ledger.shortfalls.computeIfPresent(
+                member.name(), (name, own) -> remaining(own.orInRevisions(member.signals(), positions)));
         if (ledger.restartedLog != null && member.equals(leader)) {
             ledger.restartedLog = remaining(ledger.restartedLog);
         }
@@ -180,6 +193,9 @@ final class LedgerUpdate {
         }
         boolean inDoubt = ledger.shortfalls.containsKey(sole.name());
         ledger.lossProven = finding == Finding.LOST || (ledger.lossProven && inDoubt);
+        if (finding == Finding.LOST) {
+            ledger.restartedLog = null;
+        }
         if (finding == Finding.LOST || sole.signals().isTrue(SignalNames.LACKS_DATA)) {
             ledger.lackingAt = now;
             ledger.lacking.add(sole.name());
@@ -196,6 +212,7 @@ final class LedgerUpdate {
                     (long) signals.get(positions.stored()),
                     true,
                     (long) signals.get(Signal.TERM),
+                    now,
                     List.of());
         }
     }
@@ -228,6 +245,12 @@ final class LedgerUpdate {
 
     private @Nullable Double ledIn() {
         return claim.leads() ? reading.signals().get(Signal.TERM) : null;
+    }
+
+    private static double revisionOf(@Nullable StoredPosition stored) {
+        return stored != null && stored.signal().equals(Signal.REVISION.word())
+                ? (double) stored.position()
+                : Double.NaN;
     }
 
     private static double termOf(@Nullable StoredPosition stored) {

@@ -52,6 +52,7 @@ final class LossEvidence {
                 verdict.number(signal == null ? INDEX_BEFORE : POSITION_BEFORE),
                 Double.NaN,
                 Double.NaN,
+                Double.NaN,
                 Boolean.TRUE.equals(verdict.evidence().get(IDENTITY_CHANGED)),
                 until);
         if (lost) {

@@ -1,5 +1,6 @@
 package io.quorumwatch.state.data;
 
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param signal the one that must reach {@code required}; null for the index
  * @param term that of the leader before the restart
  * @param revision the highest that the cluster had before the restart
+ * @param leaderRevision that of the last leader, which is lower if a stopped member still has the data from before a restore
  * @param until when it is no longer held against the member, because the loss may have been intended
  */
 record Shortfall(
@@ -17,6 +19,7 @@ record Shortfall(
         double required,
         double term,
         double revision,
+        double leaderRevision,
         boolean identityChanged,
         Instant until) {
 
@@ -28,7 +31,15 @@ record Shortfall(
         return missing(signals, positions) <= 0 || now.isAfter(until);
     }
 
+    /** Continues in revisions once the index is reached. A restored log is short, so an emptied cluster soon has as long a one. */
+    Shortfall orInRevisions(Signals signals, Positions positions) {
+        return missing(signals, positions) <= 0 && signals.get(Signal.REVISION) < leaderRevision
+                ? new Shortfall(
+                        Signal.REVISION.word(), leaderRevision, term, revision, leaderRevision, identityChanged, until)
+                : this;
+    }
+
     Shortfall until(Instant end) {
-        return new Shortfall(signal, required, term, revision, identityChanged, end);
+        return new Shortfall(signal, required, term, revision, leaderRevision, identityChanged, end);
     }
 }

@@ -6,10 +6,12 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.watcher.rule.Evidence;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,7 @@ final class Falls {
 
     private final Map<String, Fall> falls = new HashMap<>();
     private final Map<String, Double> last = new HashMap<>();
+    private final Map<String, @Nullable URI> addresses = new HashMap<>();
 
     record Fall(String member, double from, double to, Instant at) {
 
@@ -49,11 +52,16 @@ final class Falls {
     void keepOnly(Set<String> members) {
         falls.keySet().retainAll(members);
         last.keySet().retainAll(members);
+        addresses.keySet().retainAll(members);
     }
 
-    void read(MemberReading reading, Signal committed, boolean mayRestart) {
+    /** An index from another address may be that of another process, so it is no fall. */
+    void read(MemberReading reading, @Nullable URI address, Signal committed, boolean mayRestart) {
         String member = reading.member();
         double index = reading.signals().get(committed);
+        if (!Objects.equals(addresses.put(member, address), address)) {
+            last.remove(member);
+        }
         if (reading.restarted() || mayRestart) {
             last.remove(member);
             falls.remove(member);

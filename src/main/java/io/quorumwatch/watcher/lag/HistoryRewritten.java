@@ -110,6 +110,7 @@ final class HistoryRewritten implements Rule {
         // A former leader discards the entries that it could not commit, which loses nothing.
         falls.read(
                 reading,
+                member.observed().config().metrics(),
                 plan.catalogue().has("uncommitted-index") ? Signal.APPLIED_INDEX : Signal.COMMIT_INDEX,
                 mayRestart);
         MemberView leader = view.singleLeader(reading.answeredAt());

@@ -177,7 +177,7 @@ class EmptyQuorumTest {
     void aRestartedAgentComparesTheLeaderWithTheStoredZxid(long epoch, boolean lost) {
         EmptyQuorum resumed = new EmptyQuorum();
         resumed.setMembers(List.of("a", "b", "c"));
-        resumed.restore(new StoredPosition("zxid", 2 * EPOCH + 100, true, 2, List.of()));
+        resumed.restore(new StoredPosition("zxid", 2 * EPOCH + 100, true, 2, Instant.EPOCH, List.of()));
         resumed.resume(List.of());
 
         resumed.serves("a", epoch * EPOCH, true, NOW);

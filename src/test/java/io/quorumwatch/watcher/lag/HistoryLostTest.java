@@ -1,6 +1,7 @@
 package io.quorumwatch.watcher.lag;
 
 import static io.quorumwatch.catalogue.Condition.HISTORY_LOST;
+import static io.quorumwatch.catalogue.Condition.HISTORY_REWRITTEN;
 import static io.quorumwatch.catalogue.Condition.LOG_RESTARTED;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -172,7 +173,7 @@ class HistoryLostTest {
     @CsvSource({"1, 8, FIRING", "39990, 50000, OK", "40000, 50010, OK", "40000, 8, OK"})
     void aRestartedAgentComparesWithTheStoredRevision(int revision, int index, VerdictState expected) {
         scene.useRulesOf("etcd");
-        scene.agentRestartsWithPosition(new StoredPosition("", 40_000, false, 0, List.of()));
+        scene.agentRestartsWithPosition(new StoredPosition("", 40_000, false, 0, scene.now(), List.of()));
         scene.all(actor -> actor.says(Signal.REVISION, revision));
 
         comeBackWith(index, 1, 2, 3);
@@ -184,7 +185,7 @@ class HistoryLostTest {
     @CsvSource({"39999, FIRING", "40000, OK", "1000040000, OK"})
     void anyFallOfACommittedRevisionCountsAfterTheAgentWasDown(int revision, VerdictState expected) {
         scene.useRulesOf("etcd");
-        scene.agentRestartsWithPosition(new StoredPosition("revision", 40_000, true, 2, List.of()));
+        scene.agentRestartsWithPosition(new StoredPosition("revision", 40_000, true, 2, scene.now(), List.of()));
         scene.all(actor -> actor.says(Signal.REVISION, revision));
 
         comeBackWith(8, 1, 2, 3);
@@ -196,7 +197,7 @@ class HistoryLostTest {
     @Test
     void aLeaderThatStillAppliesItsLogHasLostNothing() {
         scene.useRulesOf("etcd");
-        scene.agentRestartsWithPosition(new StoredPosition("revision", 40_000, true, 2, List.of()));
+        scene.agentRestartsWithPosition(new StoredPosition("revision", 40_000, true, 2, scene.now(), List.of()));
         scene.all(actor -> actor.says(Signal.REVISION, 39_000));
         scene.all(actor -> actor.says(Signal.APPLIED_INDEX, 49_000));
         comeBackWith(50_010, 1, 2, 3);
@@ -213,7 +214,7 @@ class HistoryLostTest {
     @ParameterizedTest
     @CsvSource({"49000, FIRING", "50010, OK"})
     void anyFallOfACommittedIndexCountsAfterTheAgentWasDown(int index, VerdictState expected) {
-        scene.agentRestartsWithPosition(new StoredPosition("commit-index", 50_010, true, 2, List.of()));
+        scene.agentRestartsWithPosition(new StoredPosition("commit-index", 50_010, true, 2, scene.now(), List.of()));
 
         comeBackWith(index, 1, 2, 3);
 
@@ -244,6 +245,58 @@ class HistoryLostTest {
         comeBackWith(8, 1, 2, 3);
 
         scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 100})
+    void anEmptiedClusterPagesAlthoughItHasPassedTheShortLogOfARestore(int firstIndex) {
+        aRestoreToExactlyTheSameRevisionOnlyWarns(40_000, VerdictState.OK, VerdictState.FIRING);
+
+        scene.all(actor -> actor.says(Signal.REVISION, 90));
+        comeBackWith(firstIndex, 1, 2, 3);
+        scene.run(60);
+
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+        scene.expect(LOG_RESTARTED, VerdictState.OK);
+    }
+
+    @Test
+    void aRevisionThatRisesWithTheReplayOfAnIntactLogIsNoLoss() {
+        scene.all(actor -> actor.says(Signal.REVISION, 40_000));
+        watchAs("etcd");
+
+        scene.all(actor -> actor.says(Signal.REVISION, 39_000));
+        scene.all(actor -> actor.says(Signal.APPLIED_INDEX, 49_000));
+        comeBackWith(50_020, 1, 2, 3);
+        scene.run(120);
+        scene.all(actor -> actor.says(Signal.REVISION, 40_000));
+        scene.all(actor -> actor.says(Signal.APPLIED_INDEX, 50_020));
+        scene.run(5);
+
+        staysQuiet();
+        assertThat(scene.said(LOG_RESTARTED)).noneMatch(Verdict::firing);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, OK", "false, FIRING"})
+    void lessDataAtOtherAddressesIsALossUnlessANewHistoryBegins(boolean newHistory, VerdictState expected) {
+        scene.movesToOtherHosts(newHistory);
+        scene.all(actor -> actor.commitIndex(8));
+        scene.run(15);
+
+        scene.expect(HISTORY_LOST, expected);
+        assertThat(scene.said(HISTORY_REWRITTEN)).noneMatch(Verdict::firing);
+    }
+
+    @Test
+    void turningThePageOffEndsTheLoss() {
+        comeBackWith(8, 1, 2, 3);
+        assertThat(scene.ledger().lacksData("server-1")).isTrue();
+
+        scene.turnsOff(HISTORY_LOST);
+        scene.run(5);
+
+        assertThat(scene.ledger().lacksData("server-1")).isFalse();
     }
 
     @Test
@@ -314,7 +367,7 @@ class HistoryLostTest {
     @Test
     void membersThatAreFirstSeenAfterThatReportDoNotRenewIt() {
         scene.useRulesOf("etcd");
-        scene.agentRestartsWithPosition(new StoredPosition("", 40_000, false, 0, List.of()));
+        scene.agentRestartsWithPosition(new StoredPosition("", 40_000, false, 0, scene.now(), List.of()));
         scene.all(actor -> actor.says(Signal.REVISION, 1));
         scene.actor(2).fails(ScrapeFailure.REFUSED);
         scene.actor(3).fails(ScrapeFailure.REFUSED);

@@ -46,6 +46,14 @@ public final class JudgePanel {
         judges.forEach(judge -> judge.resume(standing, seenUntil, now));
     }
 
+    /** Continues under another plan, as after a reload. */
+    List<Verdict> change(WatchPlan plan, DataLedger ledger, Instant now) {
+        state = state.withPlan(plan, ledger);
+        return judges.stream()
+                .flatMap(judge -> judge.change(plan, now).stream())
+                .toList();
+    }
+
     /** Takes the reading in and returns what it changes. */
     public List<Verdict> read(MemberReading reading) {
         if (state.member(reading.member()) == null) {

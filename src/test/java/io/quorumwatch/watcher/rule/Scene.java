@@ -24,6 +24,7 @@ import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.mosaik.BaselineRules;
+import io.quorumwatch.state.data.DataLedger;
 import io.quorumwatch.testing.CanIgnoreReturnValue;
 import io.quorumwatch.testing.Records;
 import java.net.URI;
@@ -333,6 +334,48 @@ public final class Scene {
     public void agentRestartsWithPosition(StoredPosition position) {
         agentRestarts();
         panel.resume(position, List.of(), now, now);
+    }
+
+    /** A reload gives every member another host. */
+    public void movesToOtherHosts(boolean newHistory) {
+        List<MemberConfig> moved = plan.members().stream()
+                .map(MemberConfig::name)
+                .map(name -> new MemberConfig(
+                        name,
+                        "committee",
+                        URI.create("http://new-" + name + ":9100/metrics"),
+                        MemberConfig.Access.PLAIN,
+                        null))
+                .toList();
+        reload(plan.cluster().thresholds(), moved, newHistory ? DataLedger.EMPTY : ledger());
+    }
+
+    /** A reload turns this condition off. */
+    public void turnsOff(Condition condition) {
+        reload(
+                Map.of(condition.key(), new ThresholdOverride(false, null, null, null, null, null)),
+                plan.members(),
+                ledger());
+    }
+
+    private void reload(Map<String, ThresholdOverride> thresholds, List<MemberConfig> members, DataLedger ledger) {
+        ClusterConfig before = plan.cluster();
+        ClusterConfig cluster = new ClusterConfig(
+                before.name(),
+                before.profile(),
+                pollEvery,
+                before.scrapeTimeout(),
+                true,
+                before.parameters(),
+                thresholds,
+                members,
+                null);
+        plan = WatchPlan.of(cluster, Set.of("committee"), plan.catalogue().thresholds());
+        hear(panel.change(plan, ledger, now));
+    }
+
+    public DataLedger ledger() {
+        return panel.state().ledger();
     }
 
     /** The judges say again what stands, with the present figures. */
