@@ -114,8 +114,12 @@ conditions:
   # Without a round period nothing says how soon work is due.
   commit-frozen: {warning: 30s}
   catalog-shift: on
-  # There is no fixed quorum, so one lost bond can be enough for a second leader.
-  partition: {summary: "The {term:cluster} is partitioned, or a {term:link} between running {term:members} is down"}
+  # There is no fixed quorum, so one lost bond can be enough for a second leader. A bond may drop for 30 s, and a second leader
+  # has its own conditions.
+  partition:
+    warning: 30s
+    clear-after: 10s
+    summary: "The {term:cluster} is partitioned, or a {term:link} between running {term:members} is down"
   discovery-slow:
     blind-spot: "Export the mosaik_discovery metrics, or configure a log source for each member (logs: journal, gateway, file or push)."
   attestation-refused: on

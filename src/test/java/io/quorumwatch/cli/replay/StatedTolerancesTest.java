@@ -110,7 +110,7 @@ class StatedTolerancesTest {
         @Test
         void aBondDropsBriefly() {
             instance.followersApart = true;
-            instance.run(18);
+            instance.run(28);
             instance.followersApart = false;
             assertSilent();
         }
