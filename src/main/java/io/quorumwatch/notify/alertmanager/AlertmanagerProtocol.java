@@ -73,7 +73,8 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
 
     @Override
     public Alert adopt(Alert alert) {
-        return labelSets.asSentByFleet(withRisks(alert));
+        return labelSets.asSentByFleet(
+                AlertNews.withRisks(alert, shared.context(alert).conditions()));
     }
 
     @Override
@@ -101,12 +102,10 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     public Alert prepare(@Nullable Delivery delivery, Alert next) {
         return AlertNews.refreshed(
                 delivery,
-                labelSets.labelled(delivery, withRisks(next)),
+                labelSets.labelled(
+                        delivery,
+                        AlertNews.withRisks(delivery, next, shared.context(next).conditions())),
                 outbox.receiver().config().absenceGrace());
-    }
-
-    private Alert withRisks(Alert alert) {
-        return AlertNews.withRisks(alert, shared.context(alert).conditions());
     }
 
     @Override
