@@ -6,6 +6,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
@@ -13,6 +14,8 @@ import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.CauseGuide;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,6 +61,20 @@ public record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
                         && Runbook.of(plan.catalogue()).causes().stream()
                                 .anyMatch(each ->
                                         each.dataAtRisk() && each.when().containsAll(List.of(condition, other))));
+    }
+
+    boolean isLossOfData(String condition) {
+        return plan != null && Runbook.of(plan.catalogue()).isLossOfData(condition);
+    }
+
+    /** Whether the condition was true at that time, and its pending period had yet to end. */
+    boolean wasPendingAt(IncidentCondition condition, Instant time) {
+        ConditionSpec spec = plan == null ? null : plan.condition(condition.condition());
+        Timing timing = plan == null || spec == null ? null : plan.timing(spec);
+        Duration pending = timing == null ? null : timing.pageAfter();
+        return pending != null
+                && !time.isBefore(condition.since())
+                && time.isBefore(condition.since().plus(pending));
     }
 
     /** Whether the generated runbook lists the cause, which it does if an enabled condition can lead to it. */

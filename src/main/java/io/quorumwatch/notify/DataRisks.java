@@ -45,7 +45,19 @@ public final class DataRisks {
     static Set<String> beyond(Set<String> stated, Incident incident, ConditionLookup lookup) {
         return paging(incident, lookup).stream()
                 .filter(risk -> stated.stream().noneMatch(each -> lookup.areOneRisk(each, risk)))
+                .filter(risk -> !isStatedLoss(risk, stated, incident, lookup))
                 .collect(Collectors.toSet());
+    }
+
+    /** The signs of one loss have different pending periods. A sign that became true after the outage began may be another loss. */
+    private static boolean isStatedLoss(String risk, Set<String> stated, Incident incident, ConditionLookup lookup) {
+        Instant start = alertStart(incident);
+        return start != null
+                && lookup.isLossOfData(risk)
+                && stated.stream().anyMatch(lookup::isLossOfData)
+                && incident.conditions().stream()
+                        .filter(each -> each.condition().equals(risk))
+                        .allMatch(each -> lookup.wasPendingAt(each, start));
     }
 
     private static @Nullable Instant alertStart(Incident incident) {

@@ -8,7 +8,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
-import java.util.List;
+import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,7 +125,60 @@ class DataRisksTest {
     void aRestartedAgentKnowsWhatTheOutagesPageStated(boolean storedByEarlierRelease) {
         fire(DOWN, CORRUPTED);
         world.kill(world.agent());
-        for (StoredAlert each : storedByEarlierRelease ? world.agent().loseState() : List.<StoredAlert>of()) {
+        if (storedByEarlierRelease) {
+            forgetReasons();
+        }
+        world.fire("kv", DOWN, CORRUPTED, LOST);
+        world.start(world.agent());
+        waitAMinute();
+
+        assertWakeUps(2);
+        assertThat(world.alertmanager.open())
+                .extracting(DataRisksTest::dataRisk)
+                .containsExactlyInAnyOrder("", "history-lost");
+    }
+
+    @Test
+    void anUpgradeKeepsTheLabelsOfAnOpenPageUntilThereIsANewRisk() {
+        fire(CORRUPTED);
+        world.kill(world.agent());
+        forgetReasons();
+        world.start(world.agent());
+        world.advance(300);
+        assertThat(world.alertmanager.open())
+                .extracting(DataRisksTest::dataRisk)
+                .containsExactly("");
+
+        fire(CORRUPTED, LOST);
+        assertThat(world.alertmanager.open())
+                .extracting(DataRisksTest::dataRisk)
+                .containsExactly("corruption-alarm,history-lost");
+    }
+
+    /** The signs have different pending periods, as in the recording raft/reset-peers. One that returns keeps its first start. */
+    @ParameterizedTest
+    @CsvSource({
+        "history-rewritten, -4, 1",
+        "history-rewritten, 1, 2",
+        "history-rewritten, -600, 2",
+        "corruption-alarm, -4, 2"
+    })
+    void aLossThatWasPendingWhenTheOutagePagedForALossAddsNoAlert(String stated, int seconds, int wakeUps) {
+        fire(DOWN, page(stated));
+        Instant since = DOWN.since().plusSeconds(seconds);
+        fire(DOWN, page(stated), new IncidentCondition(LOST.condition(), null, Severity.PAGE, since, true, null));
+
+        assertWakeUps(wakeUps);
+        assertAllResolve();
+    }
+
+    private static String dataRisk(Message alert) {
+        return alert.json().getJsonObject("labels").getString("data_risk", "");
+    }
+
+    /** Leaves the stopped agent's alerts without the risks, which release 0.14.0 did not store. */
+    private void forgetReasons() {
+        for (StoredAlert each : world.agent().loseState()) {
             world.agent()
                     .store(new StoredAlert(
                             each.receiver(),
@@ -138,13 +191,5 @@ class DataRisksTest {
                             each.retired(),
                             each.expiresAt()));
         }
-        world.fire("kv", DOWN, CORRUPTED, LOST);
-        world.start(world.agent());
-        waitAMinute();
-
-        assertWakeUps(2);
-        assertThat(world.alertmanager.open())
-                .extracting(each -> each.json().getJsonObject("labels").getString("data_risk", ""))
-                .containsExactlyInAnyOrder("", "history-lost");
     }
 }
