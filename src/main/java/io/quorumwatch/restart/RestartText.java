@@ -140,8 +140,9 @@ final class RestartText {
                     + render(" That start needs no approval. This ends when one side has a {term:leader} again.");
         }
         return target.name()
+                + (target.signals().isFalse(Signal.LEADS) ? " followed" : " acted as")
                 + render(
-                        " acted as a second {term:leader}. Do not start it as it is. This ends when it follows the {term:leader},")
+                        " a second {term:leader}. Do not start it as it is. This ends when it follows the {term:leader},")
                 + " or is no longer watched. The steps to rejoin it need no approval. " + procedure;
     }
 
