@@ -33,7 +33,8 @@ record FailingGateways(RestartCase restart, AdviceComposer composer) {
                 names,
                 "The HTTP gateway fails on " + Prose.list(names) + " (\"" + error
                         + "\"), so too few voters would serve its clients without " + target.name() + ".",
-                "This ends when that gateway works again. A member whose gateway fails may restart first."));
+                "This ends when that gateway works again. A member whose gateway fails may restart first."
+                        + " If no client uses the gateway, set the parameter grpc-port, or go on without approval."));
     }
 
     private static boolean fails(ObservedMember member) {

@@ -53,7 +53,8 @@ class GatewayTest {
         Replayed run = Replayed.of("recordings/etcd/gateway-certificate");
 
         assertThat(run.adviceAt(48, "etcd-2").safe()).isFalse();
-        assertThat(run.adviceAt(48, "etcd-2").message()).contains("etcd-1", "tls: bad certificate", "This ends when");
+        assertThat(run.adviceAt(48, "etcd-2").message())
+                .contains("etcd-1", "tls: bad certificate", "This ends when", "grpc-port");
         assertThat(run.adviceAt(48, "etcd-1").safe()).isTrue();
         assertThat(run.adviceAt(68, "etcd-3").safe()).isFalse();
         assertThat(run.adviceAt(68, "etcd-1").safe()).isTrue();
