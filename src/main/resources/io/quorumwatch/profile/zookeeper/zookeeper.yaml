@@ -172,7 +172,7 @@ rules:
       reached or for 15 minutes. Its end does not mean that the data is back.
   quorum-certificate-expiring:
     value: quorum-certificate-hours
-    below: 336
+    below: certificate-warning-hours
     when: [{value: quorum-certificate-expired, below: 1}]
     worsened-by-restart: none
     blind-spot: none

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.source.scrape.json.JsonResponse;
@@ -28,6 +29,15 @@ class ZooKeeperRecordingsTest {
     }
 
     /** The server addresses pass only the quorum ports. Later z1 restarts without its AdminServer, z2 is killed, and then z1. */
+    @Test
+    void theWarningForTheQuorumCertificateObeysTheLimitOfAllCertificates() {
+        ClusterConfig cluster = VirtualWatch.config(
+                "clusters: [{name: zk, profile: zookeeper, members: ['a:8080'], thresholds: {certificate-warning-hours: 4, certificate-page-hours: 1}}]");
+
+        assertThat(VirtualWatch.PROFILES.profile(cluster).plan(cluster).threshold("quorum-certificate-expiring"))
+                .isEqualTo(4);
+    }
+
     @Test
     void anEnsembleBehindNatIsHealthyUntilItsHiddenVoterStops() {
         Replayed replayed = Replayed.of("recordings/zookeeper/behind-nat");
