@@ -12,6 +12,8 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,13 +30,14 @@ record VolumeClaims(Map<String, List<String>> byPod) {
             KubernetesObjects api, String namespace, PodObject pod, Collection<PodObject> members) {
         List<PodObject> others =
                 members.stream().filter(each -> !each.name().equals(pod.name())).toList();
-        return deleted(api, namespace, pod).compose(own -> {
+        return deleted(api, namespace, pod, members).compose(own -> {
             if (own.isEmpty()) {
                 return Future.succeededFuture(new VolumeClaims(Map.of()));
             }
             Map<String, List<String>> found = new HashMap<>(Map.of(pod.name(), own));
-            List<Future<List<String>>> reads =
-                    others.stream().map(other -> deleted(api, namespace, other)).toList();
+            List<Future<List<String>>> reads = others.stream()
+                    .map(other -> deleted(api, namespace, other, members))
+                    .toList();
             return Future.all(reads).map(all -> {
                 for (int i = 0; i < others.size(); i++) {
                     found.put(others.get(i).name(), reads.get(i).result());
@@ -46,14 +49,13 @@ record VolumeClaims(Map<String, List<String>> byPod) {
     }
 
     /** A claim that the role may not read counts as kept, so that such a role holds no rollout. Any other failure leaves the guard unsure. */
-    private static Future<List<String>> deleted(KubernetesObjects api, String namespace, PodObject pod) {
+    private static Future<List<String>> deleted(
+            KubernetesObjects api, String namespace, PodObject pod, Collection<PodObject> members) {
         // Only a scheduled pod keeps its claim from being deleted.
         if (pod.json().at("/spec/nodeName").asText().isEmpty()) {
             return Future.succeededFuture(List.of());
         }
-        List<Future<JsonNode>> claims = JsonStreams.values(pod.json().at("/spec/volumes"))
-                .map(volume -> volume.at("/persistentVolumeClaim/claimName").asText())
-                .filter(name -> name.matches(Workload.NAME))
+        List<Future<JsonNode>> claims = dataClaims(pod, members).stream()
                 .map(name -> api.find("/api/v1/namespaces/" + namespace + "/persistentvolumeclaims/" + name)
                         .recover(failure -> failure instanceof KubernetesObjects.Forbidden
                                 ? Future.succeededFuture(MissingNode.getInstance())
@@ -65,6 +67,22 @@ record VolumeClaims(Map<String, List<String>> byPod) {
                         .filter(Workload::isBeingDeleted)
                         .map(claim -> claim.at("/metadata/name").asText())
                         .toList());
+    }
+
+    /** A claim that several members mount, as for backups, holds their data only if they have no other. */
+    private static List<String> dataClaims(PodObject pod, Collection<PodObject> members) {
+        Set<String> ofOthers = members.stream()
+                .filter(other -> !other.name().equals(pod.name()))
+                .flatMap(VolumeClaims::claims)
+                .collect(Collectors.toSet());
+        List<String> own = claims(pod).filter(name -> !ofOthers.contains(name)).toList();
+        return own.isEmpty() ? claims(pod).toList() : own;
+    }
+
+    private static Stream<String> claims(PodObject pod) {
+        return JsonStreams.values(pod.json().at("/spec/volumes"))
+                .map(volume -> volume.at("/persistentVolumeClaim/claimName").asText())
+                .filter(name -> name.matches(Workload.NAME));
     }
 
     /** An approval that erases a volume stands only while a majority serves from volumes that stay, as when one is replaced on purpose. */

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(VertxExtension.class)
 @Tag("slow")
@@ -49,6 +51,19 @@ class VolumeClaimsTest {
 
         assertThat(cluster.evict(2).reason()).isEqualTo("claim-deleted");
         assertThat(cluster.reservations().recent("kv")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSharedClaimCountsOnlyWithoutAClaimOfThePodsOwn(boolean hasOwn) throws Exception {
+        for (int pod = 0; pod < 3; pod++) {
+            String own = hasOwn ? ", {persistentVolumeClaim: {claimName: data-" + pod + "}}" : "";
+            cluster.kubernetes.patch(pod, "/spec/volumes", "[{persistentVolumeClaim: {claimName: shared}}" + own + "]");
+        }
+        cluster.kubernetes.deletedClaims.add("shared");
+        cluster.pass(1);
+
+        assertThat(cluster.dryRun(2).allowed()).isEqualTo(hasOwn);
     }
 
     @Test
