@@ -90,6 +90,30 @@ class FleetRulesIT {
         evaluate(series, List.of(expected));
     }
 
+    @ParameterizedTest
+    @CsvSource({"qw-0, 0", "qw-1, 1"})
+    void aPodThatReturnsWithoutAClusterHasRemovedIt(String returning, int pages) throws IOException {
+        String first = "job='agents', instance='a0', pod='qw-0'";
+        List<Fields> series = Map.of(
+                        "quorumwatch_info{" + first + "}",
+                        "1 stale",
+                        "quorumwatch_component_status{" + first
+                                + ", watched='kv', component='service', status='ready'}",
+                        "1 stale",
+                        "quorumwatch_info{job='agents', instance='a1', pod='" + returning + "'}",
+                        "_ _ 1x9")
+                .entrySet()
+                .stream()
+                .map(each -> new Fields().and("series", each.getKey()).and("values", each.getValue()))
+                .toList();
+        Fields expected = new Fields()
+                .and("expr", "count(ALERTS{alertstate='firing', alertname='QuorumwatchClusterUnwatched'}) or vector(0)")
+                .and("eval_time", "300s")
+                .and("exp_samples", List.of(Map.of("labels", "{}", "value", pages)));
+
+        evaluate(series, List.of(expected));
+    }
+
     @Test
     void panelsCountEachClusterOnceAndIgnoreUntrustedAgents() throws IOException {
         verify(
