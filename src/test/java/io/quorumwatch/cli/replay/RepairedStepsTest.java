@@ -64,8 +64,8 @@ class RepairedStepsTest {
             instance.warnings.clear();
             restart(instance, node);
         };
-        assertEnds(instance, instance::run, "server-2", () -> instance.warnings.put(node, "expired quote"), repair, 20);
-        assertThat(instance.time()).as("no recovery period was awaited").isBefore(repairedAt[0].plusSeconds(30));
+        assertEnds(instance, instance::run, "server-2", () -> instance.warnings.put(node, "expired quote"), repair, 40);
+        assertThat(instance.time()).as("no recovery period was awaited").isBefore(repairedAt[0].plusSeconds(50));
     }
 
     private static MockInstance withRefused(String node) {
@@ -103,6 +103,24 @@ class RepairedStepsTest {
         assertThat(instance.incidents()).noneMatch(Incident::resolved);
     }
 
+    /** The new process needs a gossip cycle to find the server that refuses it, and slow discovery can delay its first envelope. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 45})
+    void aLateRefusalAfterARestartIsNoRecovery(int secondsUntilSealing) {
+        MockInstance instance = withRefused("client-1");
+        instance.warnings.clear();
+        instance.progress = Progress.OPENED;
+        restart(instance, "client-1");
+        instance.run(secondsUntilSealing);
+        instance.progress = Progress.FINALIZED;
+        instance.run(25);
+        assertThat(instance.firing()).contains(REFUSED);
+
+        instance.log("client-1", "WARN", "remote peer rejected: unauthorized");
+        instance.run(60);
+        assertThat(instance.firing()).contains(REFUSED);
+    }
+
     /** A line that is read late counts by the time at which it was written. */
     @ParameterizedTest
     @CsvSource({"-2, false", "2, true"})
@@ -116,7 +134,7 @@ class RepairedStepsTest {
                 instance.time(),
                 "client-1",
                 written + "  WARN zipnet_node::roles: remote peer rejected: unauthorized"));
-        instance.run(30);
+        instance.run(50);
         assertThat(instance.firing().contains(REFUSED)).isEqualTo(firing);
     }
 
@@ -130,7 +148,7 @@ class RepairedStepsTest {
         restart(instance, "server-3");
         instance.run(1);
         instance.log("server-3", "INFO", "sealed envelope");
-        instance.run(30);
+        instance.run(50);
         assertThat(instance.firing()).contains(REFUSED);
 
         instance.isolated = "";

@@ -10,24 +10,35 @@ import java.time.Instant;
  */
 final class Readmission {
 
-    /** A new process connects at once, so a restart that does not help is refused within this time. */
-    private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(10);
+    /** Two gossip cycles: by then a process that works has found its peers, and a restart that did not help has been refused. */
+    private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(30);
 
     private Instant startedAt = Instant.MIN;
     private Instant workedAt = Instant.MIN;
 
+    /** Its first work since the start, which slow discovery can delay by minutes. It precedes the start while there is none. */
+    private Instant firstWorkedAt = Instant.MIN;
+
     void started(Instant at) {
         startedAt = Instants.later(startedAt, at);
+        noteFirstWork();
     }
 
     void worked(Instant at) {
         workedAt = Instants.later(workedAt, at);
+        noteFirstWork();
+    }
+
+    private void noteFirstWork() {
+        if (firstWorkedAt.isBefore(startedAt)) {
+            firstWorkedAt = workedAt;
+        }
     }
 
     /** From when it counts as admitted after a refusal at this time; {@link Instant#MAX} while nothing shows that. */
     Instant after(Instant refusedAt) {
-        return startedAt.isAfter(refusedAt) && !workedAt.isBefore(startedAt)
-                ? startedAt.plus(FIRST_ATTEMPT)
+        return startedAt.isAfter(refusedAt) && !firstWorkedAt.isBefore(startedAt)
+                ? firstWorkedAt.plus(FIRST_ATTEMPT)
                 : Instant.MAX;
     }
 }
