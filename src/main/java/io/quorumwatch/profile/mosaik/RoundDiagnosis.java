@@ -82,7 +82,7 @@ public final class RoundDiagnosis implements Diagnosis {
                 });
     }
 
-    /** No metric shows whose bundle is missing, so the server that started last is only the first to check. */
+    /** No metric shows whose bundle is missing, so the server that started last is only the first to check. An unwatched one may have started later. */
     private static Step bundleStep(CaseFile file) {
         NavigableMap<Instant, List<String>> byStart = new TreeMap<>();
         for (MemberCase server : file.committee()) {
@@ -90,7 +90,8 @@ public final class RoundDiagnosis implements Diagnosis {
                     .add(server.name());
         }
         List<String> last = byStart.isEmpty() ? List.of() : byStart.lastEntry().getValue();
-        return last.size() == 1 ? Step.of(BUNDLE).with("last", last.get(0)) : Step.of(BUNDLE);
+        boolean allWatched = file.committee().size() >= file.plan().terms().committeeSize();
+        return allWatched && last.size() == 1 ? Step.of(BUNDLE).with("last", last.get(0)) : Step.of(BUNDLE);
     }
 
     /** A round that was open during a committee fault lacks its inputs until its deadline. */

@@ -211,6 +211,24 @@ class StatedTolerancesTest {
                     .allMatch(server -> instance.advice(server).safe());
         }
 
+        @Test
+        void noServerStartedLastWhileOneIsUnwatched() {
+            MockInstance partial = new MockInstance("committee-size: 4");
+            List.of("server-1", "server-2", "server-3")
+                    .forEach(server -> partial.extraMetrics.put(server, "mosaik_groups_bonds{peer=\"id-4\"} 1"));
+            partial.serverBundles = 4;
+            partial.enableNotifications();
+            partial.log("server-3", "INFO", "zipnet up: role=server");
+            partial.run(80);
+
+            partial.progress = Progress.NOT_OPENED;
+            partial.serverBundles = 3;
+            partial.run(60);
+            assertThat(partial.messages())
+                    .anyMatch(text -> text.contains("its bundle) is missing"))
+                    .noneMatch(text -> text.contains("started last"));
+        }
+
         @ParameterizedTest
         @ValueSource(booleans = {false, true})
         void aServerThatIsDownOrRejoiningHasNoBundleYet(boolean isolated) {
