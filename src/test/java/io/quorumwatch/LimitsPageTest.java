@@ -30,8 +30,8 @@ class LimitsPageTest {
             Labels               | count | config.LabelsReader                | MAX_VALUE_LENGTH
             Recipients           | count | config.EmailReader                 | MAX_RECIPIENTS
             Metrics response     | bytes | source.scrape.ScrapeSettings       | DEFAULT_BODY_BYTES
-            JSON response        | bytes | source.scrape.JsonRequest          | MAX_BODY_BYTES
-            JSON response        | bytes | source.scrape.JsonRequest          | MAX_FILTERED_BYTES
+            JSON response        | bytes | source.scrape.json.JsonRequest     | MAX_BODY_BYTES
+            JSON response        | bytes | source.scrape.json.JsonRequest     | MAX_FILTERED_BYTES
             JSON response        | count | source.json.JsonLimits             | MAX_DEPTH
             Response in a        | bytes | cli.replay.Recorder                | LARGEST_PAGE
             Log push             | bytes | source.logs.PushBody               | MOST_BYTES

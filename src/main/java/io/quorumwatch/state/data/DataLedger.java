@@ -141,7 +141,8 @@ public final class DataLedger {
         if (shortfall == null || shortVoters < state.membership().majority()) {
             return Finding.INTACT;
         }
-        // A new process shows 0 until its first commit is on the disk. A library can number that entry 0, so other proof decides there.
+        // A new process shows 0 until its first commit is on the disk.
+        // A library can number that entry 0, so other proof decides there.
         boolean proves = (index != 0 || !signals.commitsWholeLog())
                 && (shortfall.identityChanged()
                         || !(mayAwaitFirstCommit(state, leader, now) || mayReplay(leader, shortfall, signals)));

@@ -166,7 +166,7 @@ class UserRunbookTest {
                 .results()
                 .map(match -> match.group(1))
                 .toList();
-        assertThat(examples).hasSize(7);
+        assertThat(examples).hasSize(8);
         Case.of(load(examples.get(0)), 3)
                 .firesFor("m2", "fsync-slow")
                 .ranking()
@@ -197,6 +197,7 @@ class UserRunbookTest {
         assertThat(load(examples.get(5))).isNotNull();
         assertThat(Runbook.of(load(examples.get(6))).isSharedWith("database-growing", "learner"))
                 .isTrue();
+        assertThat(load(examples.get(7))).isNotNull();
     }
 
     @ParameterizedTest
