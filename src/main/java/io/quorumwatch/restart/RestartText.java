@@ -101,9 +101,7 @@ final class RestartText {
 
     String recommended(List<String> causes, boolean leavesMajority) {
         return "The next step for " + String.join(" and ", causes) + " restarts " + target.name()
-                + (leavesMajority
-                        ? ", and a majority stays without it."
-                        : render(", and the {term:cluster} already does not serve."))
+                + (leavesMajority ? ", and a majority stays without it." : ".")
                 + " Follow that step: `quorumwatch explain " + state.plan().watched() + "`.";
     }
 

@@ -19,6 +19,7 @@ class RefusalsInOutagesTest {
         Replayed replayed = Replayed.of("recordings/zipnet/instance-typo");
 
         assertThat(replayed.adviceAt(100, "server-3").reason()).isEqualTo(Reason.RECOMMENDED);
+        assertThat(replayed.adviceAt(100, "server-3").message()).contains("restarts server-3. Follow that step");
         assertThat(replayed.adviceAt(100, "server-1").message()).contains("If not, undo it on server-3");
     }
 
