@@ -1057,6 +1057,9 @@
                     <include>io/quorumwatch/bus/*.java</include>
                     <include>io/quorumwatch/catalogue/*.java</include>
                     <include>io/quorumwatch/config/*.java</include>
+                    <!-- Javadoc 17 crashes on a link to a type that is nested in a record which it was not given. -->
+                    <include>io/quorumwatch/config/access/*.java</include>
+                    <include>io/quorumwatch/config/server/*.java</include>
                     <include>io/quorumwatch/custom/*.java</include>
                     <include>io/quorumwatch/desk/diagnosis/*.java</include>
                     <include>io/quorumwatch/desk/evidence/*.java</include>
