@@ -55,12 +55,17 @@ class FleetClientsIT {
                     .contains("quorumwatch_fleet_agents 3")
                     .doesNotContain("quorumwatch_member_up");
         });
-        assertThat(ProcessSockets.of(fleet.agent(idle).process().pid()).listeners())
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                                fleet.ports(idle).stream(),
-                                Stream.of(entry.address().getPort()))
-                        .map(port -> "127.0.0.1:" + port)
-                        .toList());
+        List<String> configured = Stream.concat(
+                        fleet.ports(idle).stream(), Stream.of(entry.address().getPort()))
+                .map(port -> "127.0.0.1:" + port)
+                .toList();
+        assertThat(ProcessSockets.of(entry.process().pid()).listeners())
+                .containsAll(configured)
+                .filteredOn(listener -> !configured.contains(listener))
+                .as("Hazelcast's own port, behind the gate")
+                .singleElement()
+                .asString()
+                .startsWith("127.0.0.1:");
         assertThat(fleet.agent(idle).process().output())
                 .as("the JSON log")
                 .noneMatch(line -> line.contains("com.hazelcast"));

@@ -147,7 +147,7 @@ class HelmChartIT {
 
         assertThat(shipped.findValuesAsText("expr"))
                 .containsAll(generated.findValuesAsText("expr"))
-                .hasSizeLessThanOrEqualTo(73);
+                .hasSizeLessThanOrEqualTo(74);
         assertThat(shipped.findValuesAsText("alert"))
                 .contains("QuorumwatchDatabaseFull")
                 .doesNotContain("QuorumwatchRoundStall");

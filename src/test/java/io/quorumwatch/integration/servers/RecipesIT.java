@@ -106,7 +106,7 @@ class RecipesIT {
             browser.open(page);
             browser.click("[name=acknowledge]");
             browser.type("#author", "Ann");
-            browser.type("#expiry", "In 4");
+            browser.type("#expiry", "4 h");
             browser.type("#token", token.substring(0, 3));
             browser.click("dialog [type=submit]");
             browser.awaitText("dialog [role=alert]", "The write token is not valid");
