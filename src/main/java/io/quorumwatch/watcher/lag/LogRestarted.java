@@ -15,12 +15,12 @@ final class LogRestarted implements Rule {
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
         MemberView leader = view.singleLeader(now);
-        if (!view.state().ledger().hasRestartedLog()) {
-            findings.reportFalse(LOG_RESTARTED, null, Map::of);
-        } else if (leader == null) {
+        if (leader == null) {
             findings.reportUnknown(LOG_RESTARTED, null, Followers.noLeader(now, view), Map::of);
-        } else {
+        } else if (view.state().ledger().hasRestartedLog()) {
             findings.reportTrue(LOG_RESTARTED, null, now, () -> HistoryLost.evidence(LOG_RESTARTED, view, leader));
+        } else {
+            findings.reportFalse(LOG_RESTARTED, null, Map::of);
         }
     }
 }
