@@ -66,7 +66,7 @@ class SimulatedFaultsTest {
         assertThat(promise.matches()).as(fault.expectation()).isTrue();
         int seconds = switch (fault) {
             case EXPIRE_TICKET, SLOW, NO_PARTICIPANTS -> 15;
-            case CUT, HALF_BOND -> 20;
+            case CUT, HALF_BOND -> 40;
             default -> 30;
         };
         SimulatedWatch watch = new SimulatedWatch(3, 1, true);

@@ -43,11 +43,7 @@ public enum Fault implements Word {
      * The links between two members only. Between followers nothing happens in Raft (section 10.10). Between the leader and a follower
      * there may be two stable leaders, of which the old one cannot commit (section 3.4, partial cut).
      */
-    CUT(
-            Needs.LINK,
-            "Cut the link between two followers",
-            "Cut the link between two servers",
-            "A warning names the link, and later pages"),
+    CUT(Needs.LINK, "Cut the link between two followers", "Cut the link between two servers", "A page names the link"),
     /**
      * The member's ticket for the committee expires and is not renewed: all others end their bonds to it within a second, it elects itself
      * and commits alone for ever (section 10.7). The collections' groups ask for no ticket and are not touched.
@@ -89,7 +85,7 @@ public enum Fault implements Word {
             Needs.LINK,
             "Break a link that both ends report as up",
             "Drop a bond that both servers still report as active",
-            "A warning names the link, and later pages"),
+            "A page names the link"),
     /** The aggregator's process ends. The leader keeps opening rounds, and none gets an aggregate. */
     KILL_AGGREGATOR(Needs.NOTHING, "Kill the aggregator", "Kill the aggregator", "A page names the aggregator"),
     /** The aggregator serves metrics but forwards nothing. */
