@@ -82,7 +82,19 @@ class DataRisksTest {
         assertThat(world.pagerDuty.open())
                 .extracting(Message::key)
                 .filteredOn(key -> !key.matches("a quorumwatch/kv/outage/\\d+"))
-                .containsExactly("a quorumwatch/kv", "a quorumwatch/kv/corruption-alarm");
+                .containsExactlyInAnyOrder("a quorumwatch/kv/history-lost", "a quorumwatch/kv/corruption-alarm");
+        assertAllResolve();
+    }
+
+    @Test
+    void aRiskKeepsItsKeyAfterTheOutageAndALaterFaultWakesAgain() {
+        fire(DOWN);
+        fire(DOWN, LOST);
+        fire(LOST);
+        assertWakeUps(2);
+
+        fire(CRASHES);
+        assertThat(person.byPagerDuty).hasSize(3);
         assertAllResolve();
     }
 

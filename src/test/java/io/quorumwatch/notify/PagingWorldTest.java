@@ -58,9 +58,9 @@ class PagingWorldTest {
     /**
      * Regressions with the receivers that they draw. In 50, an agent with a wrong clock restarts during an outage. In 298 and 323, an agent
      * is isolated while it still has a resolution to send. In 442, independent agents share a slow Alertmanager. In 495, one of them resolves its
-     * warning just after the other has paged.
+     * warning just after the other has paged. In 41, data is at risk while an alert from before a loss of the state is still open.
      */
-    private static final int[] DRAWN_REGRESSIONS = {50, 298, 323, 442, 495};
+    private static final int[] DRAWN_REGRESSIONS = {41, 50, 298, 323, 442, 495};
 
     private Random random;
 

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * page stays one delivery. It is sent under the latest key whose reason lasts, so that no update reopens an alert that a person has resolved
  * after its repair. When it ends, each further key gets a resolution of its own.
  *
- * <p>A new reason waits 10 s, so that its symptoms share one alert.
+ * <p>A new reason waits 10 s, so that its symptoms share one alert. A risk to data during an outage never uses the first key, which an
+ * agent that lost its state may have left open.
  */
 final class FurtherAlerts {
 
@@ -95,21 +96,21 @@ final class FurtherAlerts {
     /** Chooses the key of a page, and revises the page if a new reason is due. */
     void review(Delivery delivery) {
         Alert alert = delivery.alert();
-        if (!alert.pages() || alert.outage() || delivery.isRetired() || !delivery.isOpened()) {
+        boolean besideOutage = hasOpenOutage(alert);
+        if (!alert.pages() || alert.outage() || delivery.isRetired() || !(delivery.isOpened() || besideOutage)) {
             waitingSinceNanos.remove(delivery);
             return;
         }
         PageReasons reasons = recorded(delivery);
         List<PageFault> faults = faults(alert);
         List<String> keys = List.of();
-        if (reasons.hasTriggered(null)) {
-            List<PageFault> own = hasOpenOutage(alert)
-                    ? faults.stream().filter(PageFault::risksData).toList()
-                    : faults;
+        if (reasons.hasTriggered(null) || besideOutage) {
+            List<PageFault> own =
+                    besideOutage ? faults.stream().filter(PageFault::risksData).toList() : faults;
             reasons = reasons.including(covered(delivery, own, reasons));
             keys = furtherKeys(own, reasons);
         }
-        String due = dueKey(delivery, keys);
+        String due = dueKey(delivery, keys, reasons);
         Alert next = alert.withReasons(reasons.sendingUnder(due != null ? due : lastingKey(faults, reasons)));
         if (due != null && !(due.equals(alert.reasons().key()) && delivery.isPending())) {
             table.replace(delivery, next.revised(alert.content().at()));
@@ -149,8 +150,8 @@ final class FurtherAlerts {
                 .toList();
     }
 
-    /** Reasons that come together share one alert. */
-    private @Nullable String dueKey(Delivery delivery, List<String> keys) {
+    /** Reasons that come together share one alert. A page's first trigger does not wait for them. */
+    private @Nullable String dueKey(Delivery delivery, List<String> keys, PageReasons reasons) {
         if (keys.isEmpty()) {
             waitingSinceNanos.remove(delivery);
             return null;
@@ -160,7 +161,7 @@ final class FurtherAlerts {
         if (chosen != null && keys.contains(chosen)) {
             return chosen;
         }
-        return hasGathered(since) ? keys.get(0) : null;
+        return hasGathered(since) || !reasons.hasTriggered(null) ? keys.get(0) : null;
     }
 
     private static @Nullable String lastingKey(List<PageFault> faults, PageReasons reasons) {
