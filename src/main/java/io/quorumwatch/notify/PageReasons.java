@@ -38,6 +38,17 @@ public record PageReasons(
         return candidate == null ? !sent.isEmpty() : sent.contains(TRIGGERED + candidate);
     }
 
+    /** Returns the key of the risk to data that has opened the page during an outage, or null if the first key has opened it. */
+    public @Nullable String openingKey() {
+        if (sent.contains(TRIGGERED)) {
+            return null;
+        }
+        return keys.stream()
+                .filter(each -> hasTriggered(each) && risks().contains(each.split("/", 2)[0]))
+                .findFirst()
+                .orElse(null);
+    }
+
     /** Whether the next trigger opens a further alert. */
     public boolean opensKey() {
         return key != null && !hasTriggered(key);

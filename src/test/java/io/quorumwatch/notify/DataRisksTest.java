@@ -98,6 +98,18 @@ class DataRisksTest {
         assertAllResolve();
     }
 
+    @ParameterizedTest
+    @CsvSource({"history-lost", "corruption-alarm"})
+    void risksThatShareAnAlertKeepItWhenOneEnds(String lasting) {
+        fire(DOWN);
+        fire(DOWN, LOST, CORRUPTED);
+        fire(DOWN, page(lasting));
+        fire(DOWN, page(lasting));
+
+        assertThat(person.byPagerDuty).hasSize(2);
+        assertAllResolve();
+    }
+
     @Test
     void aPageFromBeforeTheOutageDoesNotAbsorbTheRisk() {
         fire(CRASHES);

@@ -97,7 +97,9 @@ final class FurtherAlerts {
     void review(Delivery delivery) {
         Alert alert = delivery.alert();
         boolean besideOutage = hasOpenOutage(alert);
-        if (!alert.pages() || alert.outage() || delivery.isRetired() || !(delivery.isOpened() || besideOutage)) {
+        boolean needsFirstKey =
+                !delivery.isOpened() && !besideOutage && alert.reasons().key() == null;
+        if (!alert.pages() || alert.outage() || delivery.isRetired() || needsFirstKey) {
             waitingSinceNanos.remove(delivery);
             return;
         }
@@ -169,7 +171,7 @@ final class FurtherAlerts {
                 .filter(reasons::hasTriggered)
                 .filter(key -> faults.stream().anyMatch(each -> each.current() && each.hasKey(key)))
                 .reduce((earlier, later) -> later)
-                .orElse(null);
+                .orElse(reasons.openingKey());
     }
 
     /** Records a request that PagerDuty has accepted from any agent. */
