@@ -29,6 +29,9 @@ class ExpressionsTest {
     /** What Prometheus adds by itself, and what histograms have. */
     private static final Set<String> ALWAYS_THERE = Set.of("instance", "job", "le");
 
+    /** Prometheus adds these to a target that it has discovered in Kubernetes. */
+    private static final Set<String> POD_LABELS = Set.of("namespace", "pod");
+
     static Stream<String> expressions() {
         return Stream.of(
                         Arrays.stream(RecordingRule.values()).map(RecordingRule::expression),
@@ -54,10 +57,14 @@ class ExpressionsTest {
         while (metric.find()) {
             MetricNames name = EXPORTED.get(metric.group(1).replaceFirst("_bucket$", ""));
             assertThat(name).as(metric.group(1)).isNotNull();
-            labels.addAll(name.labels());
+            Set<String> own = new HashSet<>(name.labels());
+            if (name.fullName().equals("quorumwatch_info")) {
+                own.addAll(POD_LABELS);
+            }
+            labels.addAll(own);
             Matcher matched = MATCHED_LABEL.matcher(String.valueOf(metric.group(2)));
             while (matched.find()) {
-                assertThat(name.labels()).as(metric.group()).contains(matched.group(1));
+                assertThat(own).as(metric.group()).contains(matched.group(1));
             }
         }
         assertThat(labels).as("metrics are named").hasSizeGreaterThanOrEqualTo(ALWAYS_THERE.size());
