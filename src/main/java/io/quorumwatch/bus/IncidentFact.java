@@ -84,7 +84,9 @@ public record IncidentFact(
         /** The cluster's previous incident was resolved at this time. Restarts and leader changes before it belong to that incident. */
         PREVIOUS_RESOLUTION,
         /** The cluster was already down when the agent first saw it, so its downtime is a lower bound. */
-        FOUND_DOWN;
+        FOUND_DOWN,
+        /** The incident has ended without proof of a recovery. The detail says what was not seen. */
+        UNCONFIRMED;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {
@@ -104,7 +106,8 @@ public record IncidentFact(
                     || this == WAS_UNREACHABLE
                     || this == ENDED
                     || this == PREVIOUS_RESOLUTION
-                    || this == FOUND_DOWN;
+                    || this == FOUND_DOWN
+                    || this == UNCONFIRMED;
         }
     }
 

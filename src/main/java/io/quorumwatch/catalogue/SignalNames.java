@@ -39,4 +39,9 @@ public final class SignalNames {
     public static final String LACKS_DATA = "lacks-data";
 
     private SignalNames() {}
+
+    /** The signal that accompanies a {@code mostly-failing} one, and stays 1 until attempts succeed again. */
+    public static String lastFailed(String signal) {
+        return signal + ".last-failed";
+    }
 }

@@ -427,7 +427,10 @@ public final class IncidentLifecycle {
     private Incident resolve(Incident before, List<RankedCause> causes, Resolution resolution, Instant now) {
         List<IncidentFact> endings = barrier.call(
                 FACT_SELECTION,
-                () -> new IncidentFacts(file, now).endings(causes).toList(),
+                () -> Stream.concat(
+                                new IncidentFacts(file, now).endings(causes),
+                                new UnconfirmedEnd(file).find(conditions.published(), causes).stream())
+                        .toList(),
                 List::of);
         Incident last = new Incident(
                 before.watched(),

@@ -387,6 +387,10 @@ public final class MessageComposer {
                 .flatMap(headlines -> incident.conditions().stream()
                         .flatMap(each -> Stream.ofNullable(headlines.resolution(each.condition()))))
                 .findFirst()
+                .or(() -> summary.facts()
+                        .facts(Set.of(Kind.UNCONFIRMED))
+                        .findFirst()
+                        .map(fact -> "this alert has ended, but " + fact.detail()))
                 .map(title -> ": " + title)
                 .orElse(" has recovered");
     }

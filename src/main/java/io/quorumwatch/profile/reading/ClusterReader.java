@@ -6,6 +6,7 @@ import io.quorumwatch.bus.RequestFailure;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -379,6 +380,7 @@ public final class ClusterReader implements LookReader {
                 signals.set(signal.name(), sources.read(signal, signals.get(Signal.LEADS) == 1));
             }
         }
+        memory.attempts.lastFailed().forEach(signal -> signals.set(SignalNames.lastFailed(signal), 1));
         look.checks().forEach(check -> check.signals().forEach(signals::set));
         if (derivation.foreign()) {
             signals.set(Signal.IN_GROUP, 0);

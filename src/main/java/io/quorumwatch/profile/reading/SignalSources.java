@@ -80,11 +80,11 @@ final class SignalSources {
             return derived.get(signal);
         }
         if (!source.byGroup()) {
-            return value(source, "");
+            return value(signal, source, "");
         }
         double agreed = Double.NaN;
         for (String group : scope.groups()) {
-            double value = value(source, group);
+            double value = value(signal, source, group);
             if (Double.isNaN(value) || (!Double.isNaN(agreed) && value != agreed)) {
                 return Double.NaN;
             }
@@ -93,12 +93,12 @@ final class SignalSources {
         return agreed;
     }
 
-    private double value(Source source, String group) {
+    private double value(String signal, Source source, String group) {
         return switch (source.how()) {
             case VALUE -> only(source, group);
             case P99 -> percentiles.greatest(source, group, () -> buckets(source, group), at);
             case MOSTLY_FAILING ->
-                attempts.mostlyFail(source, total(source, 0, group), total(source, 1, group), at) ? 1 : 0;
+                attempts.mostlyFail(signal, source, total(source, 0, group), total(source, 1, group), at) ? 1 : 0;
             case DERIVED -> Double.NaN;
             default -> all(source, group);
         };

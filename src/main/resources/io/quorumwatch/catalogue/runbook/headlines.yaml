@@ -90,3 +90,7 @@ situation.member-not-rejoined: "{subjects} restarted and {is} receiving nothing 
 situation.member-resumed: "{subjects} stopped responding earlier and {has} not recovered yet"
 situation.requests-failing: client requests to {subjects} {are} failing
 situation.member-starting: "{subjects} restarted and {is} not serving yet"
+
+# These conditions end after a time, which repairs nothing.
+escalation.resolved: this alert has ended, because no further such line was logged
+message-undeclared.resolved: this alert has ended, which does not undo the transaction

@@ -510,6 +510,7 @@ remedies:
     action: {inspect: status, of: voters}
 
 headlines:
+  grpc-requests-slow.resolved: this alert has ended, because requests are faster or have stopped
   client-overload: "{subjects} {is} overloaded by expensive requests"
   database-full: the database of {detail.full} {has} reached its quota
   database-full.cluster: the database {has} reached its quota

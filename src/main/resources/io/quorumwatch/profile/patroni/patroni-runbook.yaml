@@ -427,6 +427,7 @@ headlines:
   sync-standby-missing: commits {are} waiting for a synchronous standby
   sync-standby-stalled: commits {are} waiting for {subjects}, whose replication has stalled
   wal-left-behind: the failover from {subjects} left at least {detail.bytes} bytes of WAL behind, which may hold acknowledged writes
+  wal-left-behind.resolved: this alert has ended, which does not bring back the WAL that was left behind
   postgres-state-unknown: Patroni {cannot} query PostgreSQL on {subjects}
   replay-stalled: "{subjects} {has} stopped replaying WAL"
   archive-failing: the primary {is} failing to archive WAL

@@ -155,6 +155,7 @@ public final class Statements {
                     THRESHOLD,
                     NOT_EVALUATED,
                     FOUND_DOWN,
+                    UNCONFIRMED,
                     PREVIOUS_RESOLUTION -> member -> false;
         };
         boolean contradicted = switch (fact.kind()) {

@@ -28,7 +28,7 @@ class FailingAttemptsTest {
     private final FailingAttempts attempts = new FailingAttempts();
 
     private boolean scrape(int second, int failed, int attempted) {
-        return attempts.mostlyFail(SOURCE, failed, attempted, Instant.ofEpochSecond(second));
+        return attempts.mostlyFail("unready", SOURCE, failed, attempted, Instant.ofEpochSecond(second));
     }
 
     @Test
