@@ -34,7 +34,7 @@ class VaultAuditEndTest {
     @Test
     void oneAuditedRequestIsARecovery() throws IOException {
         EditedRecording recording = new EditedRecording("vault/full-audit-volume").freeze(40, 160);
-        recording.edit(scrape -> {
+        EditedRecording audited = recording.edit(scrape -> {
             if (recording.secondOf(scrape) > 45) {
                 scrape.put(
                         "body",
@@ -43,6 +43,6 @@ class VaultAuditEndTest {
             }
         });
 
-        assertThat(recording.replay(directory).incidentAt(END).summary()).contains("has recovered");
+        assertThat(audited.replay(directory).incidentAt(END).summary()).contains("has recovered");
     }
 }
