@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param diagnoses the class names of the profile's diagnoses
  * @param loggedEvents the keys under {@code logs}
  * @param parameterDefaults the defaults that are single values, as they are written
+ * @param storeParameter the parameter of the type {@code store}, or else {@code dcs}
  * @param pathSegments the segments of every path that the profile requests
  * @param loopbackCorrection see {@link RestartPolicy#loopbackCorrection}
  * @param interval the default of {@code poll-every}
@@ -34,6 +35,7 @@ public record Declarations(
         List<String> diagnoses,
         Set<String> loggedEvents,
         Map<String, String> parameterDefaults,
+        String storeParameter,
         Set<String> pathSegments,
         String loopbackCorrection,
         LinkSource links,
@@ -93,6 +95,7 @@ public record Declarations(
                 layers.allItems("diagnoses", ProfileNode::text),
                 Set.copyOf(layers.merged("logs").keySet()),
                 readDefaults(layers),
+                readStoreParameter(layers),
                 readPathSegments(layers),
                 advice.last("loopback-address", ProfileNode::text).orElse(""),
                 readLinks(layers, catalogue.topology()),
@@ -120,6 +123,15 @@ public record Declarations(
                     }
                 }));
         return Map.copyOf(defaults);
+    }
+
+    private static String readStoreParameter(Layers layers) {
+        return layers.merged("parameters").entrySet().stream()
+                .filter(parameter ->
+                        "store".equals(parameter.getValue().get("type").optionalText()))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse("dcs");
     }
 
     private static Set<String> readPathSegments(Layers layers) {

@@ -39,6 +39,9 @@ final class ClusterReader {
     /** The parameters that name another cluster, which may come later in the file, each with the name of its own cluster. */
     private final Map<Setting, String> references = new LinkedHashMap<>();
 
+    /** The parameter that names each cluster's store. */
+    private final Map<String, Setting> stores = new LinkedHashMap<>();
+
     ClusterReader(ConfigVocabulary vocabulary, FilePaths files, ClusterOptions defaults) {
         this.vocabulary = vocabulary;
         this.files = files;
@@ -82,7 +85,24 @@ final class ClusterReader {
                 setting.refuse(OneLine.quoted(name), "the name of another cluster here", NearestWord.of(name, others));
             }
         });
+        stores.forEach(this::refuseCycle);
         return read;
+    }
+
+    /** A cluster that names itself has an error already. */
+    private void refuseCycle(String cluster, Setting store) {
+        List<String> path = new ArrayList<>(List.of(cluster));
+        Setting next = store;
+        while (next != null && !path.contains(next.characters())) {
+            path.add(next.characters());
+            next = stores.get(next.characters());
+        }
+        if (next != null && path.size() > 1 && next.characters().equals(cluster)) {
+            store.refuse(
+                    "the cycle " + String.join(" -> ", path) + " -> " + cluster,
+                    "a store that does not depend on " + cluster,
+                    null);
+        }
     }
 
     private @Nullable ClusterConfig read(Section section) {
@@ -110,8 +130,11 @@ final class ClusterReader {
         Section parameterSection = section.section("parameters");
         Parameters parameters = terms == null ? Parameters.NONE : ParametersReader.read(parameterSection, terms);
         for (String key : parameters.values().keySet()) {
-            if (name != null && terms != null && terms.parameters().get(key) == ParameterType.CLUSTER) {
+            if (name != null && terms != null && terms.namesCluster(key)) {
                 references.put(parameterSection.find(key), name);
+                if (terms.parameters().get(key) == ParameterType.STORE) {
+                    stores.put(name, parameterSection.find(key));
+                }
             }
         }
         Section thresholdSection = section.section("thresholds");

@@ -61,7 +61,7 @@ final class ParametersReader {
                         .filter(Objects::nonNull)
                         .toList();
             case TIMES -> times(setting.section("{server-1: 2027-01-15T22:00:00Z}"));
-            case TEXT, CLUSTER -> name.equals("postgres-sslmode") ? setting.oneOf(SSL_MODES) : setting.text();
+            case TEXT, CLUSTER, STORE -> name.equals("postgres-sslmode") ? setting.oneOf(SSL_MODES) : setting.text();
         };
     }
 

@@ -77,7 +77,7 @@ public final class ConfigSchema {
                 case NUMBER -> "integer";
                 case NUMBERS -> "integers";
                 case TIMES -> "times";
-                case TEXT, CLUSTER -> "text";
+                case TEXT, CLUSTER, STORE -> "text";
             };
             Object value = terms.defaults().get(name);
             Object shown = value instanceof Duration duration ? DurationText.format(duration) : value;

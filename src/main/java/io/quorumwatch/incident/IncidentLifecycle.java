@@ -43,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,6 +79,7 @@ public final class IncidentLifecycle {
     private IncidentTimer timer = new IncidentTimer();
     private Readiness readiness = Readiness.UNKNOWN;
     private DcsHealth dcs = DcsHealth.UNKNOWN;
+    private Function<String, @Nullable Incident> openIncidents = cluster -> null;
     private List<Maintenance> windows = List.of();
     private @Nullable Incident open;
 
@@ -165,6 +167,11 @@ public final class IncidentLifecycle {
         evidenceChanged = true;
     }
 
+    /** Sets the source of other clusters' open incidents. In a fleet, only those show that a store with other owners is down. */
+    void useOpenIncidents(Function<String, @Nullable Incident> byCluster) {
+        openIncidents = byCluster;
+    }
+
     /** Replaces the maintenance windows, which may include those of other clusters. */
     public void useWindows(Collection<Maintenance> windows) {
         this.windows = List.copyOf(windows);
@@ -202,7 +209,7 @@ public final class IncidentLifecycle {
         accept(Readiness.of(report, file.plan().watched()));
         agentOverloaded = AgentDelay.isOverloaded(report);
         delay.update(file.state(), readiness, agentOverloaded, report.generatedAt());
-        dcs = new WatchedDcs(report);
+        dcs = new WatchedDcs(report, openIncidents);
     }
 
     public void accept(Readiness next) {

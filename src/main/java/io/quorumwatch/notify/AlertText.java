@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -144,7 +145,10 @@ public final class AlertText {
         return context.conditions()
                 .summarize(
                         content,
-                        summary -> message(summary, status(alert, context), context.previous()),
+                        summary -> withDependents(
+                                message(summary, status(alert, context), context.previous()),
+                                content,
+                                context.dependents()),
                         () -> new Message(
                                 content.watched()
                                         + (content.resolved() ? ": this alert has ended" : " has an incident"),
@@ -159,6 +163,18 @@ public final class AlertText {
                 ? composer.compose(note)
                 : composer.composeUpdate(note, previous, !thread(previous).equals(thread(summary.incident())));
         return ThresholdText.addTo(message, summary, previous);
+    }
+
+    /** The page of a store may be the only one for its dependents, so it names them even if it has no room for another fact. */
+    private static Message withDependents(Message message, Incident content, List<String> dependents) {
+        if (dependents.isEmpty() || content.resolved() || !Outages.isProvenDown(content)) {
+            return message;
+        }
+        List<String> facts = new ArrayList<>(message.facts());
+        String sentence = Prose.list(dependents) + (dependents.size() == 1 ? " depends on " : " depend on ")
+                + content.watched() + ".";
+        facts.add(facts.size() < Message.MAX_FACTS ? sentence : facts.remove(facts.size() - 1) + " " + sentence);
+        return new Message(message.title(), facts, message.step(), message.details());
     }
 
     /** Identifies the messages that belong together. Each outage, and each escalation of one, starts a new thread. */

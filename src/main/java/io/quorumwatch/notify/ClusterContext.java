@@ -11,6 +11,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param shared the agent's current labels
  * @param baseUrl the agent's external URL, if it has one
  * @param runbookUrl the page with this cluster's runbook, if there is one
+ * @param dependents the clusters that name this one as their store
  * @param previous the content of the message that this one updates, if the receiver is known to have it
  * @param endedAt when the alert ended, if it is sent as firing all the same; see {@link UndeliveredPages}
  */
@@ -34,6 +36,7 @@ public record ClusterContext(
         @Nullable String baseUrl,
         @Nullable String runbookUrl,
         RecentAbsences.Notable absences,
+        List<String> dependents,
         @Nullable Incident previous,
         @Nullable Instant endedAt) {
 
@@ -55,12 +58,14 @@ public record ClusterContext(
                 baseUrl,
                 runbook == null ? served : runbook.toString(),
                 RecentAbsences.Notable.NONE,
+                List.of(),
                 null,
                 null);
     }
 
     ClusterContext withLabels(Map<String, String> changed) {
-        return new ClusterContext(alias, conditions, changed, shared, baseUrl, runbookUrl, absences, previous, endedAt);
+        return new ClusterContext(
+                alias, conditions, changed, shared, baseUrl, runbookUrl, absences, dependents, previous, endedAt);
     }
 
     ClusterContext guardedBy(ErrorBarrier barrier) {
@@ -72,24 +77,34 @@ public record ClusterContext(
                 baseUrl,
                 runbookUrl,
                 absences,
+                dependents,
                 previous,
                 endedAt);
     }
 
     ClusterContext withShared(AlertLabels changed) {
-        return new ClusterContext(alias, conditions, labels, changed, baseUrl, runbookUrl, absences, previous, endedAt);
+        return new ClusterContext(
+                alias, conditions, labels, changed, baseUrl, runbookUrl, absences, dependents, previous, endedAt);
     }
 
     ClusterContext withAbsences(RecentAbsences.Notable changed) {
-        return new ClusterContext(alias, conditions, labels, shared, baseUrl, runbookUrl, changed, previous, endedAt);
+        return new ClusterContext(
+                alias, conditions, labels, shared, baseUrl, runbookUrl, changed, dependents, previous, endedAt);
+    }
+
+    ClusterContext withDependents(List<String> changed) {
+        return new ClusterContext(
+                alias, conditions, labels, shared, baseUrl, runbookUrl, absences, changed, previous, endedAt);
     }
 
     ClusterContext updating(@Nullable Incident sent) {
-        return new ClusterContext(alias, conditions, labels, shared, baseUrl, runbookUrl, absences, sent, endedAt);
+        return new ClusterContext(
+                alias, conditions, labels, shared, baseUrl, runbookUrl, absences, dependents, sent, endedAt);
     }
 
     ClusterContext ended(@Nullable Instant at) {
-        return new ClusterContext(alias, conditions, labels, shared, baseUrl, runbookUrl, absences, previous, at);
+        return new ClusterContext(
+                alias, conditions, labels, shared, baseUrl, runbookUrl, absences, dependents, previous, at);
     }
 
     Map<String, String> allLabels() {

@@ -7,6 +7,7 @@ import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
@@ -71,6 +72,7 @@ final class Dispatcher {
     private final Set<String> unrecorded = new HashSet<>();
 
     private Map<String, WatchPlan> plans = Map.of();
+    private Map<String, List<String>> dependents = Map.of();
     private @Nullable URI runbook;
     private AlertLabels labels = AlertLabels.NONE;
     private Remembered upgrade = Remembered.NOTHING;
@@ -168,6 +170,7 @@ final class Dispatcher {
     void watch(Collection<WatchPlan> watched) {
         Map<String, WatchPlan> before = plans;
         plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
+        dependents = Stores.dependents(watched);
         receivers.useCoverage(new Coverage(plans.values(), labels));
         agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         if (watchingSinceNanos == null) {
@@ -364,6 +367,7 @@ final class Dispatcher {
                 : ClusterContext.of(alias, cluster, plans.get(cluster), baseUrl.get(), runbook);
         return context.withShared(labels)
                 .withAbsences(absences.notable(cluster))
+                .withDependents(dependents.getOrDefault(cluster, List.of()))
                 .guardedBy(health.barrier().forCluster(cluster));
     }
 

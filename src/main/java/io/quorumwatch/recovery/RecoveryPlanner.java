@@ -3,6 +3,7 @@ package io.quorumwatch.recovery;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.RecoveryBook;
 import io.quorumwatch.catalogue.runbook.RecoveryBook.Loss;
@@ -102,7 +103,7 @@ public final class RecoveryPlanner {
                         && survey.survivors().stream()
                                 .anyMatch(member -> member.name().equals(verdict.subject())));
         Plan plan = book.plans().get(loss(led));
-        String name = DcsHealth.nameIn(cluster.state().plan());
+        String name = Stores.of(cluster.state().plan());
         return new Refusals(survey, request, led, dcsUnreachable, name != null && dcs.isDown(name) ? name : null)
                 .first()
                 .map(refusal -> refusal.reason() == Refusal.MAJORITY_SURVIVES && plan != null

@@ -1,6 +1,8 @@
 package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.runbook.Behaviour;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -118,11 +120,18 @@ final class AdviceComposer {
         if (target.up()) {
             return state.service(now).fails() && !restart.needsRestart() ? cost.describe() : "";
         }
-        return mayHang() && !state.service(now).serves() ? text.unprovenHang() : "";
+        return mayHang() && !state.service(now).serves() ? adviceOnHang() : "";
     }
 
     private String adviceInLastingOutage() {
-        return mayHang() ? text.unprovenHang() : cost.describeUnprovenRemedy();
+        return mayHang() ? adviceOnHang() : cost.describeUnprovenRemedy();
+    }
+
+    private String adviceOnHang() {
+        Runbook runbook = Runbook.of(state.plan().catalogue());
+        return situations.stream().anyMatch(each -> runbook.has(each.cause(), Behaviour.STORAGE_ERROR))
+                ? text.hangOnStorage()
+                : text.unprovenHang();
     }
 
     private boolean mayHang() {

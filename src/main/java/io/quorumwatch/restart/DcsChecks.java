@@ -1,6 +1,8 @@
 package io.quorumwatch.restart;
 
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.PublishedPositions;
 import java.util.List;
@@ -14,9 +16,29 @@ record DcsChecks(RestartCase restart, AdviceComposer composer, DcsHealth health)
             return Optional.empty();
         }
         String target = restart.target().name();
-        String dcs = DcsHealth.nameIn(restart.state().plan());
+        String dcs = Stores.of(restart.state().plan());
         return (dcs == null ? checkPublished(target) : checkWatched(dcs, target))
                 .map(message -> composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target), message));
+    }
+
+    /**
+     * While the store is proven down, its repair replaces all advice on a running member, except that which protects data. A member that
+     * hangs on its store looks like one that needs a restart. A profile with {@code needs-dcs} says itself which members may restart.
+     */
+    RestartAdvice withStoreFirst(RestartAdvice advice) {
+        String store = Stores.of(restart.state().plan());
+        boolean protectsData = advice.reason() == Reason.DATA_AT_RISK
+                || restart.situations().stream().anyMatch(Situation::urgent);
+        boolean needsNoStore = advice.safe() && !restart.policy().needsDcs().isEmpty();
+        if (store == null || !health.isDown(store) || protectsData || needsNoStore || !restart.mayRun()) {
+            return advice;
+        }
+        return composer.advice(
+                Reason.PROFILE_CONSTRAINT,
+                List.of(restart.target().name()),
+                restart.state().plan().watched() + " depends on " + store + ", which is down. Repair " + store
+                        + " first; `quorumwatch explain " + store
+                        + "` says how. Restart no running member until then.");
     }
 
     private Optional<String> checkWatched(String dcs, String target) {

@@ -49,6 +49,10 @@ final class RestartCheck {
     }
 
     RestartAdvice advise(Instant notBefore) {
+        return dcs.withStoreFirst(runChecks(notBefore));
+    }
+
+    private RestartAdvice runChecks(Instant notBefore) {
         RestartAdvice advice = data.check().or(this::checkOwnView).orElseGet(() -> checkMember(notBefore));
         return advice.safe() && restart.mayRun()
                 ? checkApproval(advice.reason())

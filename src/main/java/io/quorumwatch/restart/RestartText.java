@@ -120,6 +120,11 @@ final class RestartText {
                 + " Plan for that interruption first, and restart it without approval.";
     }
 
+    String hangOnStorage() {
+        return target.name() + " may only be waiting for its storage backend, so repair that first."
+                + " Restart it without approval only if it still hangs once the backend works.";
+    }
+
     String unprovenHang() {
         return "The agent cannot tell whether " + target.name()
                 + " hangs or is only out of its reach. If you find it hung, keep its data and restart it without approval.";

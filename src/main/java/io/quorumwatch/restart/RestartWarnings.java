@@ -1,6 +1,7 @@
 package io.quorumwatch.restart;
 
 import io.quorumwatch.catalogue.RestartPolicy;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -41,7 +42,7 @@ record RestartWarnings(
         if (causesOutage()) {
             warnings.add("This restart causes an outage, which pages if it lasts, even with --silence.");
         }
-        if (policy().needsDcs(target.signals()) && DcsHealth.nameIn(state.plan()) == null) {
+        if (policy().needsDcs(target.signals()) && Stores.of(state.plan()) == null) {
             warnings.add(
                     "The DCS was not checked: make sure that it accepts writes, or name its cluster in the parameter dcs.");
         }

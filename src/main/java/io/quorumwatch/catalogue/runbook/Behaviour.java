@@ -24,7 +24,7 @@ public enum Behaviour implements Word {
     NO_CANDIDATE(Target.FINDING),
     /** Its step only examines what was observed, so it is shown without a proof. */
     OBSERVATION(Target.FINDING),
-    /** Reported when the watched cluster that elects this one's leader is down. */
+    /** Reported when the cluster's store is down. */
     DCS_OUTAGE(Target.CAUSE),
     /** Reported when a client check finds no space left. */
     NO_SPACE(Target.CAUSE),

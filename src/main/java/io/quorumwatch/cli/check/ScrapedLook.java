@@ -126,6 +126,7 @@ final class ScrapedLook {
         List<ConfigWarning> warnings = new ArrayList<>();
         succeeded.sort(Comparator.comparing(scrape -> scrape.member().name()));
         succeeded.forEach(scrape -> warnings.addAll(SetupAdvice.version(cluster, profile, scrape)));
+        warnings.addAll(SetupAdvice.store(cluster, profile, succeeded));
         CheckWarnings checks = new CheckWarnings(cluster, profile.catalogue(), scraper.check(cluster, observed));
         passed &= checks.passed();
         warnings.addAll(checks.warnings());

@@ -2,6 +2,7 @@ package io.quorumwatch.cli.check;
 
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.TlsFault;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.profile.definition.JsonSource;
@@ -57,6 +58,24 @@ final class SetupAdvice {
                 "version_too_old",
                 "version " + found + " is too old; the " + profile.name() + " profile needs " + version.minimum()
                         + " or later, and may give wrong results until you upgrade"));
+    }
+
+    /** A warning if the members show that they use a store, and the cluster names none. */
+    static List<ConfigWarning> store(ClusterConfig cluster, Profile profile, List<Look> scrapes) {
+        SetupChecks.StoreHint hint = profile.json().setup().store();
+        String parameter = Declarations.of(profile.catalogue()).storeParameter();
+        if (hint == null
+                || cluster.parameters().values().containsKey(parameter)
+                || scrapes.stream()
+                        .flatMap(scrape -> scrape.page().samples().stream())
+                        .noneMatch(sample -> sample.name().equals(hint.metric()))) {
+            return List.of();
+        }
+        return List.of(new ConfigWarning(
+                cluster.name() + ".parameters." + parameter,
+                "store_not_named",
+                hint.text() + "; so that its outage pages once, watch it as a cluster of its own, and add parameters: {"
+                        + parameter + ": NAME}"));
     }
 
     static boolean isNameMismatch(Look failed) {

@@ -9,7 +9,6 @@ import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.MemberConfig.LogSource;
 import io.quorumwatch.config.Urls;
 import io.quorumwatch.config.alerting.Maintenance;
-import io.quorumwatch.config.profile.ConfigVocabulary.ParameterType;
 import io.quorumwatch.config.profile.ThresholdOverride;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
@@ -64,7 +63,7 @@ final class RecordedConfig {
                         parameters.put(name, value instanceof Duration time ? DurationText.format(time) : value));
         Profile profile = Profiles.load().profile(cluster);
         // Other clusters are not in this file, so a reference to one would make it invalid.
-        parameters.keySet().removeIf(name -> profile.terms().parameters().get(name) == ParameterType.CLUSTER);
+        parameters.keySet().removeIf(name -> profile.terms().namesCluster(name));
         keys.put("parameters", parameters);
         Catalogue catalogue = profile.catalogue();
         Map<String, Object> thresholds = new TreeMap<>();

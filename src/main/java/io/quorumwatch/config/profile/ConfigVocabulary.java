@@ -58,6 +58,8 @@ public interface ConfigVocabulary {
         NUMBERS,
         TEXT,
         CLUSTER,
+        /** The name of the cluster that this one cannot serve without. */
+        STORE,
         /** A time for each member, by its name. */
         TIMES
     }
@@ -94,6 +96,12 @@ public interface ConfigVocabulary {
             parameters = Map.copyOf(parameters);
             defaults = Map.copyOf(defaults);
             maxDurations = Map.copyOf(maxDurations);
+        }
+
+        /** Whether the parameter's value is the name of another cluster. */
+        public boolean namesCluster(String parameter) {
+            ParameterType type = parameters.get(parameter);
+            return type == ParameterType.CLUSTER || type == ParameterType.STORE;
         }
     }
 }

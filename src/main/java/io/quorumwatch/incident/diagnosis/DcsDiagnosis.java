@@ -1,5 +1,6 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.desk.diagnosis.Diagnosis;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
@@ -15,12 +16,12 @@ record DcsDiagnosis(DcsHealth health) implements Diagnosis {
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        String dcs = DcsHealth.nameIn(file.plan());
+        String dcs = Stores.of(file.plan());
         String cause = file.runbook().causeWith(Behaviour.DCS_OUTAGE);
         if (dcs == null || cause == null || !health.isDown(dcs)) {
             return List.of();
         }
-        Fact down = Fact.observed(() -> "the agent also watches the DCS " + dcs + ", which does not serve");
+        Fact down = Fact.observed(() -> "the agent also watches its store " + dcs + ", which does not serve");
         return List.of(Hypothesis.proven(cause, null, List.of(down), () -> Step.of(cause)));
     }
 }

@@ -37,7 +37,7 @@ public final class SituationTable {
     private static final List<Row> RESTORE_SERVICE = List.of(
             row(
                     "dcs-unreachable",
-                    "The store of the leader lock is down or unreachable",
+                    "The cluster's store is down, or the store of the leader lock is unreachable",
                     s -> s.found(Behaviour.DCS_OUTAGE, Behaviour.DCS_LOST)),
             row(
                     "certificate-expired",

@@ -118,6 +118,9 @@ public record Profile(
         }
         json.attributes().values().forEach(rule -> rule.places().forEach(place -> families.add(place.family())));
         json.peers().forEach(table -> families.addAll(table.rows().families()));
+        if (json.setup().store() != null) {
+            families.add(json.setup().store().metric());
+        }
         if (json.setup().version() != null) {
             families.add(json.setup().version().place().family());
         }

@@ -165,6 +165,9 @@ public final class ProfileFile {
             parameter.checkName(name);
             parameter.allowOnly("type", "default", "max");
             ParameterType type = parameter.get("type").oneOf(TYPES);
+            if (type == ParameterType.STORE && parameters.containsValue(type)) {
+                throw parameter.get("type").invalid("only one parameter of the type store");
+            }
             parameters.put(name, type);
             if (parameter.has("max")) {
                 if (type != ParameterType.DURATION) {
@@ -192,7 +195,7 @@ public final class ProfileFile {
             case NUMBER -> value.wholeNumber();
             case NUMBERS -> throw value.invalid("no default for a list");
             case TIMES -> throw value.invalid("no default for times");
-            case CLUSTER -> throw value.invalid("no default for a cluster");
+            case CLUSTER, STORE -> throw value.invalid("no default for a cluster");
             case TEXT -> value.text();
         };
     }

@@ -35,6 +35,7 @@ public record ProfileLayer(
         "checks",
         "version",
         "setup-hints",
+        "store-hint",
         "parameters",
         "deriver",
         "signals",

@@ -12,9 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What {@code check --live} and {@code init} tell the user about a server's setup. A running agent uses none of it. */
-public record SetupChecks(@Nullable Version version, List<Hint> hints) {
+public record SetupChecks(
+        @Nullable Version version,
+        List<Hint> hints,
+        @Nullable StoreHint store) {
 
-    static final SetupChecks NONE = new SetupChecks(null, List.of());
+    static final SetupChecks NONE = new SetupChecks(null, List.of(), null);
 
     private static final Pattern DOTTED = Pattern.compile("\\d{1,9}(?:\\.\\d{1,9}){0,3}");
 
@@ -54,10 +57,20 @@ public record SetupChecks(@Nullable Version version, List<Hint> hints) {
      */
     public record Hint(int port, @Nullable JsonSource marker, String text) {}
 
+    /** A metric that a server has only if it uses a store that the agent could watch, and the clause that says so. */
+    public record StoreHint(String metric, String text) {}
+
     static SetupChecks parse(Layers layers, RequestParser requests) {
         return new SetupChecks(
                 layers.last("version", node -> version(node, requests)).orElse(null),
-                layers.lastItems("setup-hints", node -> hint(node, requests)));
+                layers.lastItems("setup-hints", node -> hint(node, requests)),
+                layers.last("store-hint", SetupChecks::storeHint).orElse(null));
+    }
+
+    private static StoreHint storeHint(ProfileNode node) {
+        node.allowOnly("metric", "hint");
+        return new StoreHint(
+                Sources.metric(node.get("metric")), node.get("hint").text().strip());
     }
 
     private static Version version(ProfileNode node, RequestParser requests) {

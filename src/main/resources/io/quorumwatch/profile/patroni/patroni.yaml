@@ -28,7 +28,7 @@ parameters:
   # Patroni's ttl.
   election-timeout: {type: duration, default: 30s}
   # The watched cluster that Patroni uses as its DCS.
-  dcs: {type: cluster}
+  dcs: {type: store}
   # Replaces the port that a node advertises.
   postgres-port: {type: number}
   postgres-database: {type: text, default: postgres}

@@ -2,7 +2,7 @@
 
 restarts: none
 
-diagnoses: [io.quorumwatch.profile.vault.TwoClustersDiagnosis]
+diagnoses: [io.quorumwatch.profile.vault.TwoClustersDiagnosis, io.quorumwatch.profile.vault.StorageDiagnosis]
 
 symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
@@ -52,6 +52,16 @@ causes:
         socket, or the volume for a file. Disabling the device would lose the salt of its hashes.
       action: {inspect: [log, audit]}
       then: {repair: audit}
+  storage-down:
+    summary: The cluster that holds Vault's data and elects its active node is down.
+    proof: The agent watches the cluster in the parameter storage, and that does not serve.
+    explains: [storage-failing, member-down, watcher-blind, client-check-failing, requests-stuck, connectivity, leadership, progress]
+    remedy:
+      brief: Repair {parameter.storage} first; `quorumwatch explain {parameter.storage}` says how. Do not restart Vault, because it would come back sealed.
+      step: >-
+        Repair the storage backend first; `quorumwatch explain {parameter.storage}` says how. Vault recovers by itself when it is back. Restart no
+        running node until then, even one that does not respond, because it would come back sealed.
+      action: {repair: storage, of: none}
   storage-failing:
     summary: Vault cannot use the storage backend that holds its data and elects its active node.
     when: [storage-failing]
@@ -229,5 +239,6 @@ headlines:
   node-sealed: "{subjects} {is} sealed"
   metrics-disabled: "{subjects} {is} refusing requests for metrics"
   audit-slow: an audit device of {subjects} {is} slow or blocked
+  storage-down: its storage backend {is} down
   storage-failing: Vault {cannot} use its storage backend
   requests-stuck: requests {are} piling up on {subjects}

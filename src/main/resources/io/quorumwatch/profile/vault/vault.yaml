@@ -28,6 +28,7 @@ setup-hints:
     hint: >-
       Vault responds, but not with metrics; it needs telemetry { disable_hostname = true } in its configuration, and
       telemetry { unauthenticated_metrics_access = true } in its listener
+store-hint: {metric: vault_consul_get_count, hint: Vault keeps its data in Consul}
 
 checks:
   # Vault reads without consensus and audits each read, so a read would cost much and prove no more.
@@ -56,6 +57,8 @@ parameters:
   election-timeout: {type: duration, default: 10s}
   # The number of voters, if not all of them are configured.
   committee-size: {type: number}
+  # The watched cluster that Vault uses as its storage backend.
+  storage: {type: store}
 
 signals:
   leads:

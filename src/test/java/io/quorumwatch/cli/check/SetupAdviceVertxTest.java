@@ -151,6 +151,17 @@ class SetupAdviceVertxTest {
     }
 
     @Test
+    void aClusterThatUsesAStoreIsAskedToNameIt() throws IOException {
+        String hint =
+                "parameters: {backend: {type: store}}\nstore-hint: {metric: kv_consul_reads, hint: it uses Consul}";
+        assertThat(check(hint).out()).doesNotContain("it uses Consul");
+
+        member.put("/metrics", 200, "kv_up 1\nkv_consul_reads 3\n");
+
+        assertThat(check(hint).out()).contains("it uses Consul", "parameters: {backend: NAME}");
+    }
+
+    @Test
     void aHintAppliesToItsPortOrToAServerThatServesItsField() throws IOException {
         member.put("/metrics", 403, "denied");
         String hints = "setup-hints: [{port: %d, hint: by port}, {request: self, field: /%s, hint: by field}]";

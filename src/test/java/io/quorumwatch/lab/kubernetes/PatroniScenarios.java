@@ -96,12 +96,12 @@ final class PatroniScenarios {
         Time.require(
                 "the advice names the DCS",
                 Duration.ofMinutes(1),
-                () -> site.advice(primary).toString().contains("The DCS dcs"));
+                () -> site.advice(primary).toString().contains("quorumwatch explain dcs"));
         long seconds = (Time.now() - began) / 1000;
         int evictions = site.refusedEvictions(Duration.ofSeconds(15), primary);
         await(
                 "a refusal names the DCS",
-                () -> site.evict(primary).body().toString().contains("The DCS dcs"));
+                () -> site.evict(primary).body().toString().contains("quorumwatch explain dcs"));
         sql(site, "create table still_primary ()");
         return "the primary was approved before, and refused " + seconds + " s after the alarm, " + evictions
                 + " times, while it still took writes";

@@ -1,0 +1,180 @@
+package io.quorumwatch.cli.replay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.quorumwatch.bus.ComponentHealth;
+import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.bus.HealthStatus;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.ScrapeFailure;
+import io.quorumwatch.bus.Situation;
+import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.InvalidConfigException;
+import io.quorumwatch.desk.evidence.CaseFile;
+import io.quorumwatch.health.Aggregate;
+import io.quorumwatch.incident.IncidentAdvisor;
+import io.quorumwatch.incident.TestAdvice;
+import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.WatchedDcs;
+import io.quorumwatch.source.scrape.json.JsonResponse;
+import io.quorumwatch.testing.TestClusters;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Vault on a storage backend that fails, on made-up responses of the active node a and the standby b. */
+class VaultStorageTest {
+
+    private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final HealthReport NO_CLUSTERS = Aggregate.of(new TreeMap<>(), START, Map.of());
+    private static final String STORE_FIRST =
+            "secrets depends on catalog, which is down. Repair catalog first; `quorumwatch explain catalog` says how."
+                    + " Restart no running member until then.";
+
+    private VirtualWatch watch;
+    private Instant now = START;
+
+    @Test
+    void aRunningNodeIsRefusedWhileTheStoreIsDown() throws InvalidConfigException {
+        begin("storage: catalog");
+        assertThat(advice("b", store(null)).safe()).isTrue();
+        assertThat(advice("b", store("cannot-see")).safe()).isTrue();
+        assertThat(advice("b", store("no-leader")).safe()).isFalse();
+
+        scrape(20, ScrapeFailure.TIMEOUT, 200);
+
+        assertThat(advice("b", store("no-leader")).message()).isEqualTo(STORE_FIRST);
+    }
+
+    @Test
+    void aStoppedNodeMayStartWhileTheStoreIsDown() throws InvalidConfigException {
+        begin("storage: catalog");
+        scrape(20, ScrapeFailure.REFUSED, 200);
+
+        assertThat(advice("b", store("no-leader"))).isEqualTo(advice("b", store(null)));
+    }
+
+    @Test
+    void theStoresIncidentLeadsTheMessageOfAnAgentThatDoesNotWatchIt() throws InvalidConfigException {
+        begin("storage: catalog");
+        scrape(20, ScrapeFailure.TIMEOUT, 200);
+        Incident down = Replayed.of("recordings/vault/on-consul").incidentAt(150);
+        assertThat(down.impact().service()).isEqualTo(Impact.Service.NOT_SERVING);
+
+        Situation first = situations(new WatchedDcs(NO_CLUSTERS, Map.of("catalog", down)::get))
+                .get(0);
+
+        assertThat(first.title()).isEqualTo("its storage backend is down");
+        assertThat(first.firstStep().text()).startsWith("Repair catalog first").contains("Do not restart Vault");
+        assertThat(situations(new WatchedDcs(NO_CLUSTERS)))
+                .noneMatch(each -> each.cause().equals("storage-down"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, true", "200, false"})
+    void aStorageErrorKeepsItsStepWhileTheNodeTimesOut(int lastStatus, boolean kept) throws InvalidConfigException {
+        begin("");
+        scrape(2, null, lastStatus);
+        scrape(40, ScrapeFailure.TIMEOUT, 200);
+
+        assertThat(situations(DcsHealth.UNKNOWN).get(0).cause().equals("storage-failing"))
+                .isEqualTo(kept);
+    }
+
+    @Test
+    void aCycleOfStoresIsRejected() {
+        String cluster =
+                "  - {name: %s, profile: vault, parameters: {storage: %s}, members: [{name: a, metrics: 'http://%1$s:1'}]}\n";
+
+        assertThatThrownBy(() -> parse("clusters:\n" + cluster.formatted("x", "y") + cluster.formatted("y", "z")
+                        + cluster.formatted("z", "y")))
+                .isInstanceOf(InvalidConfigException.class)
+                .hasMessageContainingAll("parameters.storage", "the cycle y -> z -> y")
+                .hasMessageNotContaining("x ->");
+    }
+
+    private List<Situation> situations(DcsHealth store) {
+        CaseFile file = new CaseFile(watch.snapshot().state().plan());
+        boolean unused = file.read(watch.snapshot().state());
+        List<Verdict> firing =
+                watch.snapshot().verdicts().stream().filter(Verdict::firing).toList();
+        return TestAdvice.of(new IncidentAdvisor(file, ErrorBarrier.NONE), firing, store, now)
+                .situations();
+    }
+
+    private RestartAdvice advice(String node, DcsHealth store) {
+        return RestartAdvice.of(watch.snapshot(), node, now, Instant.MIN, store);
+    }
+
+    private static DcsHealth store(@Nullable String failure) {
+        HealthStatus status = failure == null ? HealthStatus.READY : HealthStatus.NOT_READY;
+        ComponentHealth service = new ComponentHealth("catalog/service", status, failure, START, START, true, Map.of());
+        return DcsHealth.in(Aggregate.of(new TreeMap<>(Map.of(service.name(), service)), START, Map.of()));
+    }
+
+    private void begin(String parameters) throws InvalidConfigException {
+        ClusterConfig cluster = parse("""
+                clusters:
+                  - name: secrets
+                    profile: vault
+                    parameters: {%s}
+                    members: [{name: a, metrics: 'http://a:1'}, {name: b, metrics: 'http://b:1'}]
+                  - {name: catalog, profile: consul, members: [{name: c0, metrics: 'http://c0:1'}]}
+                """.formatted(parameters));
+        watch = new VirtualWatch(cluster, START, any -> FamilyFilter.NONE);
+        scrape(60, null, 200);
+    }
+
+    /** The failure and the status of the request for the leader are those of the standby. */
+    private void scrape(int seconds, @Nullable ScrapeFailure failure, int leaderStatus) {
+        for (int second = 0; second < seconds; second += 2) {
+            now = now.plusSeconds(2);
+            respond("a", 200);
+            if (failure == null) {
+                respond("b", leaderStatus);
+            } else {
+                watch.look(RecordedLooks.of(1, now, now, "b", failure, 0, "", false, null, Map.of()));
+            }
+        }
+    }
+
+    private void respond(String node, int leaderStatus) {
+        boolean active = node.equals("a");
+        String leader = leaderStatus == 200
+                ? "'ha_enabled': true, 'is_self': " + active + ", 'leader_address': 'http://a:1'"
+                : "'errors': ['No cluster leader']";
+        Map<String, JsonResponse> responses = Map.of(
+                "health",
+                json(
+                        active ? 200 : 429,
+                        "'initialized': true, 'sealed': false, 'ha_connection_healthy': true, 'standby': " + !active),
+                "leader",
+                json(leaderStatus, leader));
+        String metrics = "vault_core_unsealed 1\nvault_barrier_get_count 5\n";
+        watch.look(RecordedLooks.of(1, now, now, node, null, 200, metrics, false, null, responses));
+    }
+
+    private static ClusterConfig parse(String yaml) throws InvalidConfigException {
+        return ConfigLoader.parse(yaml, Path.of("test.yaml"), TestClusters.VOCABULARY)
+                .clusters()
+                .get(0);
+    }
+
+    private static JsonResponse json(int status, String fields) {
+        return JsonResponse.of(status, ByteBuffer.wrap(("{" + fields.replace('\'', '"') + "}").getBytes(UTF_8)));
+    }
+}
