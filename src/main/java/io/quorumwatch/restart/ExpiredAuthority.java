@@ -28,6 +28,6 @@ record ExpiredAuthority(RestartCase restart, AdviceComposer composer) {
 
     private boolean hasExpired(ObservedMember member) {
         Instant expiry = AuthorityExpiry.of(member.signals());
-        return expiry != null && !expiry.isAfter(restart.now());
+        return expiry != null && !expiry.isAfter(restart.now()) && !AuthorityExpiry.isOutdated(member.signals());
     }
 }

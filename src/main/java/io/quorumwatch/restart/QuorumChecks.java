@@ -11,9 +11,7 @@ import io.quorumwatch.state.ObservedMember;
 import io.quorumwatch.state.Providers;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Checks that the other voters keep the cluster serving, and that the restarted member can rejoin them. */
@@ -64,7 +62,8 @@ final class QuorumChecks {
             return Optional.empty();
         }
         Predicate<Verdict> tolerated = verdict -> (repairs.explains(verdict) && !conditions.isDataAtRisk(verdict))
-                || allowed.stream().anyMatch(repair -> repairs.tolerates(repair, verdict));
+                || allowed.stream().anyMatch(repair -> repairs.tolerates(repair, verdict))
+                || repairs.isOfStoppedReplica(verdict);
         return new SpreadingChange(state, quorum, conditions, now)
                 .origin(target)
                 .map(changed -> composer.advice(Reason.PROFILE_CONSTRAINT, List.of(changed), text.spreads(changed)))
@@ -152,23 +151,12 @@ final class QuorumChecks {
         return composer.refuse(Reason.CERTIFICATE_EXPIRED, restart.voters(this::hasExpiredCertificate))
                 .or(new ExpiredAuthority(restart, composer)::check)
                 .or(() -> checkConditions(tolerated))
-                .or(() -> composer.refuse(Reason.MEMBERSHIP_UNKNOWN, conflictingLists()));
+                .or(new DifferingLists(restart, composer)::check);
     }
 
     private boolean hasExpiredCertificate(ObservedMember member) {
         Instant expiry = member.status().certificateExpiry();
         return expiry != null && !expiry.isAfter(now);
-    }
-
-    private List<String> conflictingLists() {
-        List<ObservedMember> reporting = quorum.replicas().stream()
-                .filter(member -> member.up() && member.status().members() != null)
-                .toList();
-        long versions = reporting.stream()
-                .map(member -> Set.copyOf(Objects.requireNonNull(member.status().members())))
-                .distinct()
-                .count();
-        return names(reporting, member -> versions > 1);
     }
 
     Optional<RestartAdvice> checkConditions(Predicate<Verdict> tolerated) {

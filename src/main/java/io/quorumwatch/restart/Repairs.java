@@ -14,6 +14,8 @@ import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.health.MemberState;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.StalledStandbys;
+import io.quorumwatch.state.picture.Presence;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +66,21 @@ record Repairs(
 
     boolean explains(Verdict verdict) {
         return permitting.stream().anyMatch(each -> each.explains().contains(verdict.condition()));
+    }
+
+    /**
+     * Whether the target is a stalled standby that blocks every commit, and the verdict only concerns another replica that is proven stopped.
+     * The primary needs neither for a majority. A replica that is merely silent may have been promoted.
+     */
+    boolean isOfStoppedReplica(Verdict verdict) {
+        ObservedMember primary = state.soleLeader(now);
+        ObservedMember replica = verdict.subject() == null ? null : state.member(verdict.subject());
+        return primary != null
+                && replica != null
+                && replica.signals().isFalse(Signal.LEADS)
+                && state.picture(now).presence(replica.name()).kind() == Presence.Kind.STOPPED
+                && !conditions.isDataAtRisk(verdict)
+                && StalledStandbys.blocking(state, primary, now).contains(target);
     }
 
     /** Whether a proven fault of the target itself needs its restart. */

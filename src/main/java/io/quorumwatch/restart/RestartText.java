@@ -70,7 +70,7 @@ final class RestartText {
                 "The address of " + names
                         + " is a load balancer or is shared by two configured members. Give each member its own address.";
             case MEMBERSHIP_UNKNOWN ->
-                "Cannot confirm which members vote: " + names + " may be learners, or report different member lists."
+                "Cannot confirm which members vote: " + names + " may be learners."
                         + " If the agent cannot read the member list, set the committee-size parameter to the number of voters.";
             case NOT_SERVING -> notServing(blocking);
             case UNSTABLE ->

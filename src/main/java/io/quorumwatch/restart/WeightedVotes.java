@@ -15,9 +15,13 @@ final class WeightedVotes {
 
     private WeightedVotes() {}
 
+    static boolean areUsedBy(Signals voter) {
+        return voter.get(GROUPS) > 0;
+    }
+
     /** Whether these voters are proven to be no quorum. That needs the weight of each. */
     static boolean areNoQuorum(List<Signals> voters) {
-        if (voters.isEmpty() || !voters.stream().allMatch(voter -> voter.get(GROUPS) > 0)) {
+        if (voters.isEmpty() || !voters.stream().allMatch(WeightedVotes::areUsedBy)) {
             return false;
         }
         Map<Double, Double> weights = new HashMap<>();

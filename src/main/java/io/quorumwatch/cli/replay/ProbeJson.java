@@ -11,6 +11,7 @@ import io.quorumwatch.config.Urls;
 import io.quorumwatch.internal.JsonStreams;
 import io.quorumwatch.source.check.Checker;
 import io.quorumwatch.source.scrape.probe.ProbeResult;
+import io.quorumwatch.source.scrape.probe.ProbeResult.PeerIssuer;
 import io.quorumwatch.source.scrape.probe.ProbeResult.Response;
 import java.net.URI;
 import java.time.Instant;
@@ -42,6 +43,9 @@ final class ProbeJson {
         writeTime(json, "certificate_expiry", connection.certificateExpiry());
         writeTime(json, "client_certificate_expiry", connection.clientCertificateExpiry());
         writeTime(json, "ca_file_expiry", probe.authorityExpiry());
+        if (probe.peerIssuer() != PeerIssuer.UNPROVEN) {
+            json.put("peer_issuer", probe.peerIssuer() == PeerIssuer.SAME ? "same" : "pending");
+        }
         for (PeerCertificate certificate : probe.peerCertificates()) {
             ObjectNode each =
                     json.withArrayProperty("peer_certificates").addObject().put("url", certificate.url());
@@ -91,7 +95,12 @@ final class ProbeJson {
                         cause),
                 responses,
                 readPeerCertificates(probe),
-                time(probe.path("ca_file_expiry")));
+                time(probe.path("ca_file_expiry")),
+                switch (probe.path("peer_issuer").asText()) {
+                    case "same" -> PeerIssuer.SAME;
+                    case "pending" -> PeerIssuer.PENDING;
+                    default -> PeerIssuer.UNPROVEN;
+                });
     }
 
     /** Writes the optional field {@code checks}: the latest result of each kind. */

@@ -57,6 +57,7 @@ public final class ClusterReader implements LookReader {
     private final @Nullable String network;
     private final Map<String, Map<Signal, List<Source>>> signalsByRole = new HashMap<>();
     private final Map<String, MemberMemory> memories = new HashMap<>();
+    private final OutdatedAuthority outdatedAuthority = new OutdatedAuthority();
     private final PeerNames names;
     private final @Nullable SilentLinks silentLinks;
     private final @Nullable ClusterPeers peers;
@@ -246,12 +247,13 @@ public final class ClusterReader implements LookReader {
         if (!Double.isNaN(skew)) {
             signals.set(ClockSkews.SIGNAL, skew);
         }
-        if (look.probe() != null) {
-            AuthorityExpiry.set(signals, look.probe().authorityExpiry());
-        }
         Map<String, Boolean> links = profile.groupRoles().contains(role)
                 ? links(member, page, derivation, memory, signals, look.answeredAt())
                 : Map.of();
+        if (look.probe() != null) {
+            AuthorityExpiry.set(signals, look.probe().authorityExpiry());
+            outdatedAuthority.addTo(signals, look.probe(), links);
+        }
         List<MemberStatus.Peer> listed = null;
         if (peers != null) {
             if (identity != null) {

@@ -89,7 +89,7 @@ final class ClusterScraper extends VerticleBase {
         MemberFetcher.Shared fetching =
                 MemberFetcher.Shared.create(vertx, cluster, reader, pools.join(pages), settings, requests);
         PeerCertificates peers = new PeerCertificates(
-                url -> PeerHandshake.run(vertx, url, PeerCertificates.TIMEOUT),
+                (url, onChain) -> PeerHandshake.run(vertx, url, PeerCertificates.TIMEOUT, onChain),
                 () -> cluster.members(),
                 Objects.requireNonNullElse(cluster.options().probeEvery(), PeerCertificates.QUIET_INTERVAL));
         ClusterChecks checks = new ClusterChecks(vertx, cluster, reader, settings, requests);

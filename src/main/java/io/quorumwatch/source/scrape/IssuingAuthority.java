@@ -9,6 +9,8 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +26,10 @@ final class IssuingAuthority {
     /** The result is kept until the file or the chain changes, because it takes a signature check. */
     private @Nullable Buffer searchedFile;
 
-    private @Nullable Instant expiry;
+    private @Nullable X509Certificate issuer;
+
+    /** The results of {@link #hasIssued(List)}, which every scrape asks for. */
+    private final Map<List<Certificate>, Boolean> otherChains = new WeakHashMap<>();
 
     void onHandshake(@Nullable SSLSession session) {
         try {
@@ -49,15 +54,15 @@ final class IssuingAuthority {
         searchedFile = file;
         try {
             KeyStore trusted = PemStores.trustStore(file);
-            Instant latest = null;
+            X509Certificate latest = null;
             for (String alias : Collections.list(trusted.aliases())) {
                 if (trusted.getCertificate(alias) instanceof X509Certificate authority
                         && chain.stream().anyMatch(each -> hasIssued(authority, each))) {
-                    Instant until = authority.getNotAfter().toInstant();
-                    latest = latest == null || until.isAfter(latest) ? until : latest;
+                    latest = latest == null || expiry(authority).isAfter(expiry(latest)) ? authority : latest;
                 }
             }
-            expiry = latest;
+            issuer = latest;
+            otherChains.clear();
         } catch (Exception unusable) {
             // The connection fails too, and reports why.
         }
@@ -66,7 +71,18 @@ final class IssuingAuthority {
     /** The latest, if the file has several issuers, such as an old and a renewed root; null if it has none. */
     @Nullable
     Instant expiry() {
-        return expiry;
+        return issuer == null ? null : expiry(issuer);
+    }
+
+    private static Instant expiry(X509Certificate certificate) {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    /** Whether the same certificate has issued another chain. */
+    boolean hasIssued(List<Certificate> other) {
+        X509Certificate authority = issuer;
+        return authority != null
+                && otherChains.computeIfAbsent(other, key -> key.stream().anyMatch(each -> hasIssued(authority, each)));
     }
 
     private static boolean hasIssued(X509Certificate authority, Certificate certificate) {

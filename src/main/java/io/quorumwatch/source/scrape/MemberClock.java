@@ -82,7 +82,8 @@ final class MemberClock {
                         reviewed),
                 probe.responses(),
                 probe.peerCertificates(),
-                probe.authorityExpiry());
+                probe.authorityExpiry(),
+                probe.peerIssuer());
     }
 
     ClientCheck review(ClientCheck check) {

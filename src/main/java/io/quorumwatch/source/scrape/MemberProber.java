@@ -7,6 +7,7 @@ import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.source.check.Runner;
 import io.quorumwatch.source.scrape.probe.ProbePlan;
 import io.quorumwatch.source.scrape.probe.ProbeResult;
+import io.quorumwatch.source.scrape.probe.ProbeResult.PeerIssuer;
 import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;
@@ -62,9 +63,13 @@ final class MemberProber {
 
     @Nullable
     ProbeResult latest() {
-        return latest == null
-                ? null
-                : new ProbeResult(latest.connection(), latest.responses(), peers.results(), probe.authorityExpiry());
+        if (latest == null) {
+            return null;
+        }
+        Instant expiry = probe.authority().expiry();
+        boolean expired = expiry != null && expiry.isBefore(clock.wall());
+        PeerIssuer issuer = expired ? peers.issuer(probe.authority()) : PeerIssuer.UNPROVEN;
+        return new ProbeResult(latest.connection(), latest.responses(), peers.results(), expiry, issuer);
     }
 
     boolean addsInformation() {

@@ -3,15 +3,17 @@ package io.quorumwatch.source.scrape;
 import io.quorumwatch.bus.MemberStatus.PeerCertificate;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.access.UrlHost;
+import io.quorumwatch.source.scrape.probe.ProbeResult.PeerIssuer;
 import io.vertx.core.Future;
 import java.net.URI;
+import java.security.cert.Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -37,8 +39,14 @@ final class PeerCertificates {
 
     private static final int MAX_PORTS = 32;
 
+    /** See {@link PeerHandshake#run}. */
+    interface Handshake {
+        Future<PeerCertificate> run(URI url, Consumer<List<Certificate>> onChain);
+    }
+
     private static final class Port {
         private @Nullable PeerCertificate result;
+        private List<Certificate> chain = List.of();
         private Instant listedAt = Instant.MIN;
         private Instant startedAt = Instant.MIN;
         private Instant readAt = Instant.MIN;
@@ -49,16 +57,13 @@ final class PeerCertificates {
         private boolean optional;
     }
 
-    private final Function<URI, Future<PeerCertificate>> handshake;
+    private final Handshake handshake;
     private final Supplier<List<MemberConfig>> members;
     private final Duration probeInterval;
     private final Map<URI, Port> ports = new TreeMap<>();
     private Instant urgentAt = Instant.MIN;
 
-    PeerCertificates(
-            Function<URI, Future<PeerCertificate>> handshake,
-            Supplier<List<MemberConfig>> members,
-            Duration probeInterval) {
+    PeerCertificates(Handshake handshake, Supplier<List<MemberConfig>> members, Duration probeInterval) {
         this.handshake = handshake;
         this.members = members;
         this.probeInterval = probeInterval;
@@ -104,6 +109,16 @@ final class PeerCertificates {
                 .toList();
     }
 
+    /** Whether the authority has issued the certificates of all ports. */
+    PeerIssuer issuer(IssuingAuthority authority) {
+        if (ports.values().stream().anyMatch(port -> port.running && port.result == null)) {
+            return PeerIssuer.PENDING;
+        }
+        return !ports.isEmpty() && ports.values().stream().allMatch(port -> authority.hasIssued(port.chain))
+                ? PeerIssuer.SAME
+                : PeerIssuer.UNPROVEN;
+    }
+
     private void checkDue(Instant now) {
         ports.forEach((url, port) -> {
             if (port.optional && isPlain(port)) {
@@ -132,7 +147,7 @@ final class PeerCertificates {
             return;
         }
         port.running = true;
-        var unused = handshake.apply(url).onSuccess(result -> {
+        var unused = handshake.run(url, chain -> port.chain = chain).onSuccess(result -> {
             port.running = false;
             port.failures = result.expiry() == null ? port.failures + 1 : 0;
             if (result.expiry() != null) {

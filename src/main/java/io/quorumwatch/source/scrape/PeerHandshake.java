@@ -13,6 +13,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
@@ -23,8 +24,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import javax.net.ssl.X509TrustManager;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the certificate at a peer port. The handshake is abandoned as soon as the server has shown its certificate, so the agent sends
@@ -42,8 +43,8 @@ final class PeerHandshake {
 
     private PeerHandshake() {}
 
-    /** The future completes within the timeout and never fails. */
-    static Future<PeerCertificate> run(Vertx vertx, URI url, Duration timeout) {
+    /** The future completes within the timeout and never fails. Before that, {@code onChain} gets the certificates that were shown, if any. */
+    static Future<PeerCertificate> run(Vertx vertx, URI url, Duration timeout, Consumer<List<Certificate>> onChain) {
         String host = Objects.requireNonNull(UrlHost.host(url)).replaceAll("[\\[\\]]", "");
         Collector collector = new Collector();
         NetClient client = vertx.createNetClient(new NetClientOptions()
@@ -55,7 +56,11 @@ final class PeerHandshake {
                 .timeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .transform(ended -> {
                     var unused = client.close();
-                    X509Certificate certificate = collector.leaf;
+                    List<X509Certificate> chain = collector.chain;
+                    X509Certificate certificate = chain.isEmpty() ? null : chain.get(0);
+                    if (certificate != null) {
+                        onChain.accept(List.copyOf(chain));
+                    }
                     return Future.succeededFuture(
                             certificate == null
                                     ? PeerCertificate.skipped(
@@ -98,13 +103,13 @@ final class PeerHandshake {
                 && (name.equalsIgnoreCase(plain) || name.equalsIgnoreCase(plain.replaceFirst("^[^.]+", "*")));
     }
 
-    /** Keeps the server's certificate and trusts nothing. */
+    /** Keeps the server's certificates and trusts nothing. */
     private static final class Collector implements X509TrustManager {
-        private volatile @Nullable X509Certificate leaf;
+        private volatile List<X509Certificate> chain = List.of();
 
         @Override
         public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-            leaf = chain[0];
+            this.chain = List.of(chain);
             throw new CertificateException("only the certificate was needed");
         }
 

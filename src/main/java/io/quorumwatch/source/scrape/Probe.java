@@ -51,9 +51,8 @@ final class Probe {
     }
 
     /** As of the latest successful handshake, and of the file at the latest attempt. */
-    @Nullable
-    Instant authorityExpiry() {
-        return authority.expiry();
+    IssuingAuthority authority() {
+        return authority;
     }
 
     /** The future never fails. After an error, the result has the responses received so far. */

@@ -16,12 +16,27 @@ public final class AuthorityExpiry {
     public static final String EVIDENCE = "ca_file";
 
     private static final String SIGNAL = "ca-file-expiry";
+    private static final String OUTDATED = "ca-file-outdated";
 
     private AuthorityExpiry() {}
 
     /** Null without a {@code ca-file}, and before the first handshake. */
     public static @Nullable Instant of(Signals signals) {
         return signals.has(SIGNAL) ? Instant.ofEpochSecond((long) signals.get(SIGNAL)) : null;
+    }
+
+    /** Whether the members are proven to trust a renewed copy. */
+    public static boolean isOutdated(Signals signals) {
+        return signals.isTrue(OUTDATED);
+    }
+
+    /** Whether that is proven, or the handshakes that can prove it are under way. */
+    public static boolean mayBeOutdated(Signals signals) {
+        return signals.has(OUTDATED);
+    }
+
+    public static void setOutdated(Signals.Builder signals, boolean proven) {
+        signals.set(OUTDATED, proven ? 1 : 0);
     }
 
     public static void set(Signals.Builder signals, @Nullable Instant expiry) {

@@ -62,7 +62,7 @@ final class CertificateExpiring implements ScrapedMemberRule {
         }
     }
 
-    /** The member's certificate comes first, because its expiry stops clients. The agent's own only warns, and so does one that no check verifies. */
+    /** The member's certificate comes first, because its expiry stops clients. The agent's own only warns, as do one that no check verifies and an old copy of the CA. */
     private static void evaluateDates(Instant now, WatchPlan plan, MemberReading reading, Findings findings) {
         Certificate first = earliest(reading, false);
         Certificate verified = earliest(reading, true);
@@ -102,7 +102,9 @@ final class CertificateExpiring implements ScrapedMemberRule {
                 earliest = new Certificate(presented.expiry(), CLIENT_PORT);
             }
         }
-        Instant authority = AuthorityExpiry.of(reading.signals());
+        Instant authority = onlyVerified && AuthorityExpiry.mayBeOutdated(reading.signals())
+                ? null
+                : AuthorityExpiry.of(reading.signals());
         return authority != null && (earliest == null || authority.isBefore(earliest.expiry()))
                 ? new Certificate(authority, AuthorityExpiry.EVIDENCE)
                 : earliest;

@@ -62,11 +62,14 @@ causes:
       cluster-not-ready]
     before: member-stopped
     remedy:
-      brief: Check the disk of {member} on {host}, its network path to the primary, and its replay. If they show no reason, restart {member}.
+      brief: >-
+        Check the disk of {member} on {host}, its network path to the primary, and its replay. If they show no reason, restart {member}.
+        Applications with their own `synchronous_commit` may be unaffected.
       step: >-
         Check the disk of {member} on {host} (`df`, `iostat -x 1 5`), and its network path to the primary. With `remote_apply`, a long
         query in its pg_stat_activity or a paused replay also blocks commits. If you find no reason, restart {member}.
-        Commits resume when it confirms WAL again, or when another standby has taken its place.
+        Commits resume when it confirms WAL again, or when another standby has taken its place. Applications with their own
+        `synchronous_commit` may be unaffected.
       action: [{inspect: [disk, network]}, {restart: member}]
   wal-left-behind:
     summary: A failover left WAL behind, which may hold acknowledged writes.

@@ -4,7 +4,8 @@ extends: raft
 service: {needs: majority}
 topology: leader
 # Without a majority, a server keeps its role until syncLimit has passed.
-capabilities: [slow-step-down]
+# Without reconfig, it reads its member list from zoo.cfg when it starts.
+capabilities: [slow-step-down, configured-member-list]
 terminology: {cluster: ensemble, member: server, index: zxid}
 deriver: {name: zookeeper}
 

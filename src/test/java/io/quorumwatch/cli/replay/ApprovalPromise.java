@@ -34,6 +34,7 @@ public final class ApprovalPromise {
                             !other.name().equals(member) && other.signals().isTrue(Signal.LEADS));
         }
         RefusalPromise.check(advice, state.plan().cluster().userProfile() != null);
+        RefusalPromise.checkSettings(advice, state.plan());
     }
 
     public static void check(ClusterState state, Function<String, RestartAdvice> advice) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.restart.RestartAdvice;
 import java.util.regex.Pattern;
@@ -21,6 +22,19 @@ public final class RefusalPromise {
         if (!advice.safe()) {
             String message = userProfile ? advice.message().replace("Define it in the profile", "") : advice.message();
             assertThat(message).containsPattern(WAY_ON).doesNotContainPattern(DEAD_END);
+        }
+        if (advice.reason() == RestartAdvice.Reason.DATA_AT_RISK) {
+            assertThat(advice.explanation().split("(?<=\\.) (?!Then )"))
+                    .as("only what a person knows and the agent cannot may overrule the protection of data")
+                    .filteredOn(sentence -> sentence.contains("without approval"))
+                    .allMatch(sentence -> sentence.startsWith("If "));
+        }
+    }
+
+    /** A refusal never asks for a setting that is already made. */
+    public static void checkSettings(RestartAdvice advice, WatchPlan plan) {
+        if (!advice.safe() && plan.saysCommitteeSize()) {
+            assertThat(advice.explanation()).doesNotContain("set the committee-size");
         }
     }
 

@@ -85,7 +85,7 @@ class MemberProberVertxTest {
                         () -> false,
                         () -> lagging ? System.nanoTime() : 0,
                         HandshakeTurns.UNLIMITED),
-                new PeerCertificates(url -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
+                new PeerCertificates((url, onChain) -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
                 new ProbeTurns(),
                 () -> {});
         Context context = vertx.getOrCreateContext();
@@ -111,7 +111,7 @@ class MemberProberVertxTest {
                 probe,
                 Duration.ofHours(1),
                 new Runner.Settings(time, time, Waiting.LIMIT, () -> true),
-                new PeerCertificates(url -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
+                new PeerCertificates((url, onChain) -> Future.failedFuture("no peers"), List::of, Duration.ofHours(1)),
                 new ProbeTurns(),
                 () -> {});
         Context context = vertx.getOrCreateContext();

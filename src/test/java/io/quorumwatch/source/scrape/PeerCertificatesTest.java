@@ -21,7 +21,7 @@ class PeerCertificatesTest {
     private PeerCertificate presented =
             new PeerCertificate(CONFIGURED.toString(), START.plus(Duration.ofDays(90)), false, null);
     private final PeerCertificates certificates = new PeerCertificates(
-            url -> {
+            (url, onChain) -> {
                 contacted.add(url);
                 return Future.succeededFuture(presented);
             },

@@ -87,7 +87,8 @@ class PeerHandshakeVertxTest {
                 .compose(server -> PeerHandshake.run(
                         vertx,
                         URI.create("https://127.0.0.1:" + server.actualPort()),
-                        Duration.ofMillis(timeoutMillis)))
+                        Duration.ofMillis(timeoutMillis),
+                        chain -> {}))
                 .await(Waiting.SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -19,7 +19,16 @@ public record ProbeResult(
         Connection connection,
         Map<String, Response> responses,
         List<PeerCertificate> peerCertificates,
-        @Nullable Instant authorityExpiry) {
+        @Nullable Instant authorityExpiry,
+        PeerIssuer peerIssuer) {
+
+    /** Whether the CA has also issued the certificates at all peer ports. It is only checked once the CA has expired. */
+    public enum PeerIssuer {
+        UNPROVEN,
+        /** The first handshakes are under way. */
+        PENDING,
+        SAME
+    }
 
     public ProbeResult {
         responses = Map.copyOf(responses);
@@ -28,7 +37,7 @@ public record ProbeResult(
 
     /** A result without the expiry of a CA. */
     public ProbeResult(Connection connection, Map<String, Response> responses, List<PeerCertificate> peerCertificates) {
-        this(connection, responses, peerCertificates, null);
+        this(connection, responses, peerCertificates, null, PeerIssuer.UNPROVEN);
     }
 
     /** A result without peer certificates. */
