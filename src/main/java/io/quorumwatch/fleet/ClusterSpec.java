@@ -1,6 +1,10 @@
 package io.quorumwatch.fleet;
 
+import com.fasterxml.jackson.annotation.JacksonInject;
+import com.fasterxml.jackson.annotation.OptBoolean;
+import java.util.Collections;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What other agents need to know about a cluster's configuration.
@@ -8,5 +12,30 @@ import java.util.Set;
  * @param group clusters of one group are assigned together
  * @param pinnedTo the preferred agents; empty for any
  * @param fingerprint equal on agents that evaluate the cluster alike
+ * @param servers digests of the configured addresses and discovery sources; empty if they are unknown, as from an agent of 0.14.0
  */
-public record ClusterSpec(String group, Set<String> pinnedTo, boolean critical, String fingerprint) {}
+public record ClusterSpec(
+        String group,
+        Set<String> pinnedTo,
+        boolean critical,
+        String fingerprint,
+
+        @JacksonInject(value = WireFormat.EMPTY_IF_MISSING, useInput = OptBoolean.TRUE)
+        Set<String> servers) {
+
+    /** Whether the two describe different clusters under one name, as after a configuration was copied to another site. */
+    boolean hasOtherServersThan(ClusterSpec other) {
+        return !servers.isEmpty() && !other.servers.isEmpty() && Collections.disjoint(servers, other.servers);
+    }
+
+    /** Compares the settings. The fingerprint includes the servers. */
+    static boolean areAlike(@Nullable ClusterSpec one, @Nullable ClusterSpec other) {
+        if (one == null || other == null) {
+            return one == null && other == null;
+        }
+        return one.group.equals(other.group)
+                && one.pinnedTo.equals(other.pinnedTo)
+                && one.critical == other.critical
+                && one.fingerprint.equals(other.fingerprint);
+    }
+}

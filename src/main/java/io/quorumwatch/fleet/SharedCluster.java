@@ -17,6 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One cluster of the fleet, whether or not this agent watches it. Confined to the coordinator's context unless noted. */
@@ -43,6 +44,7 @@ final class SharedCluster {
     private @Nullable ClusterSpec spec;
     private SortedMap<String, ClusterSpec> specs = new TreeMap<>();
     private Map<String, AgentStatus> agents = Map.of();
+    private Set<String> namesakes = Set.of();
     private Assignment assignment = Assignment.NONE;
     private Map<String, Opinion> opinions = Map.of();
     private List<Verdict> persisted = List.of();
@@ -124,16 +126,21 @@ final class SharedCluster {
     /**
      * Re-evaluates the cluster and returns the entry to replicate.
      *
-     * @param live all live agents, including this one
-     * @param entries the entries of the others
+     * @param fleet all live agents, including this one
+     * @param others the entries of the others
      * @param stale whether the local evaluation has stalled, which withdraws this agent's opinion
      */
     ClusterEntry update(
-            Map<String, AgentStatus> live,
-            SortedMap<String, ClusterEntry> entries,
+            Map<String, AgentStatus> fleet,
+            SortedMap<String, ClusterEntry> others,
             boolean stale,
             Instant now,
             long nanos) {
+        namesakes = Namesakes.among(others, spec);
+        SortedMap<String, AgentStatus> live = new TreeMap<>(fleet);
+        SortedMap<String, ClusterEntry> entries = new TreeMap<>(others);
+        live.keySet().removeAll(namesakes);
+        entries.keySet().removeAll(namesakes);
         assign(live, entries, nanos);
         Map<String, Opinion> peers = new LinkedHashMap<>();
         entries.forEach((agent, entry) -> {
@@ -357,8 +364,10 @@ final class SharedCluster {
     }
 
     ClusterStatus status() {
-        List<String> differing = agents.keySet().stream()
-                .filter(agent -> !Objects.equals(specs.get(agent), spec))
+        List<String> differing = Stream.concat(
+                        agents.keySet().stream().filter(agent -> !ClusterSpec.areAlike(specs.get(agent), spec)),
+                        namesakes.stream())
+                .sorted()
                 .toList();
         return ClusterStatus.of(
                 name,

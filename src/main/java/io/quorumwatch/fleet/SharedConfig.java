@@ -5,6 +5,7 @@ import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ClusterOptions;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.config.discovery.KubernetesConfig;
@@ -39,7 +40,11 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
             clusters.put(
                     plan.watched(),
                     new ClusterSpec(
-                            group, pins.getOrDefault(group, Set.of()), plan.critical(), fingerprint(plan.cluster())));
+                            group,
+                            pins.getOrDefault(group, Set.of()),
+                            plan.critical(),
+                            fingerprint(plan.cluster()),
+                            servers(plan.cluster())));
         }
         return new SharedConfig(
                 Map.of(
@@ -99,6 +104,22 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                 options.notReadyOnPage(),
                 digest(options.labels().entrySet().stream()),
                 digest(options.agents().stream()))));
+    }
+
+    /** A target file may name any servers, so a cluster that has one has no known ones. */
+    private static Set<String> servers(ClusterConfig cluster) {
+        DiscoverConfig discover = cluster.discover();
+        if (discover != null && !discover.fileSd().isEmpty()) {
+            return Set.of();
+        }
+        Stream<String> addresses = cluster.members().stream()
+                .flatMap(member -> Stream.ofNullable(member.metrics()))
+                .map(url -> UrlHost.host(url) + ":" + url.getPort());
+        Stream<String> source =
+                Stream.ofNullable(discover).filter(DiscoverConfig::hasSource).map(DiscoverConfig::sourceKey);
+        return Stream.concat(addresses, source)
+                .map(each -> digest(Stream.of(each)))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** The settings that released agents leave out of a cluster's fingerprint, where they are set. A new setting belongs here. */

@@ -34,7 +34,7 @@ class AssignmentTest {
     void sharesAreEvenAndANewAgentMovesOnlyItsOwn() {
         Map<String, Integer> shares = new HashMap<>();
         for (int i = 0; i < 300; i++) {
-            ClusterSpec spec = new ClusterSpec("kv-" + i, Set.of(), true, "");
+            ClusterSpec spec = new ClusterSpec("kv-" + i, Set.of(), true, "", Set.of());
             List<String> before = owners(spec, "a", "b", "c");
             before.forEach(agent -> shares.merge(agent, 1, Integer::sum));
             assertThat(owners(spec, "a", "b", "c", "d")).isSubsetOf(before.get(0), before.get(1), "d");
@@ -46,7 +46,7 @@ class AssignmentTest {
 
     @Test
     void aPinnedClusterMovesOnlyWhileItsAgentsAreGone() {
-        ClusterSpec spec = new ClusterSpec("kv", Set.of("c"), true, "");
+        ClusterSpec spec = new ClusterSpec("kv", Set.of("c"), true, "", Set.of());
         assertThat(owners(spec, "a", "b", "c")).containsExactly("c");
         assertThat(owners(spec, "a", "b")).containsExactlyInAnyOrder("a", "b");
     }

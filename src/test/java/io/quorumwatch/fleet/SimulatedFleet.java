@@ -55,7 +55,13 @@ final class SimulatedFleet {
                 Map.of(),
                 Stream.of(clusters)
                         .collect(Collectors.toMap(
-                                name -> name, name -> new ClusterSpec(name, Set.of(), true, fingerprint))));
+                                name -> name, name -> new ClusterSpec(name, Set.of(), true, fingerprint, Set.of()))));
+    }
+
+    /** The configuration of {@link #KV} at these servers. */
+    static SharedConfig atServers(String... servers) {
+        return new SharedConfig(
+                Map.of(), Map.of(KV, new ClusterSpec(KV, Set.of(), true, String.join(" ", servers), Set.of(servers))));
     }
 
     void start(String name, List<ClusterMemory> journal) {
