@@ -24,6 +24,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -56,6 +58,9 @@ public final class Dialer {
     /** The address at which each name last accepted a connection. */
     private final Map<String, String> lastWorking = new ConcurrentHashMap<>();
 
+    /** How often a race to each name has moved on to its next address. */
+    private final Map<String, Integer> turns = new ConcurrentHashMap<>();
+
     /** {@code connectTimeout} is that of the caller's client. A race that takes longer ends as soon as its first attempt has failed. */
     public Dialer(Vertx vertx, Duration connectTimeout) {
         this.vertx = vertx;
@@ -69,24 +74,49 @@ public final class Dialer {
      */
     public <C> Future<C> race(
             SocketAddress server, Function<SocketAddress, Future<C>> open, Function<C, Future<?>> close) {
-        Future<C> first = open.apply(server);
         if (isAddress(server.host())) {
-            return first;
+            return open.apply(server);
         }
+        int turn = turns.getOrDefault(server.host(), 0);
+        Supplier<Future<List<InetAddress>>> addresses =
+                () -> alternatives(server.host(), VertxInternals.resolveAll(vertx, server.host()));
+        Future<C> first = turn == 0
+                ? open.apply(server)
+                : addresses
+                        .get()
+                        .compose(all -> open.apply(
+                                all.isEmpty()
+                                        ? server
+                                        : named(server, from(turn, all).next())));
         Race<C> race = new Race<>(VertxInternals.contextPromise(vertx), new ArrayList<>(), close);
         var unused = race.enter(first)
-                .recover(slow -> alternatives(server.host(), VertxInternals.resolveAll(vertx, server.host()))
-                        .compose(all -> race.enterAll(firstLast(all), address -> open.apply(named(server, address)))))
+                .recover(slow -> addresses
+                        .get()
+                        .compose(all ->
+                                race.enterAll(from(turn + 1, all), address -> open.apply(named(server, address)))))
                 .transform(allStarted -> Future.join(race.attempts()))
                 .timeout(connectTimeout.toMillis(), TimeUnit.MILLISECONDS)
                 .onFailure(anyFailed -> first.onFailure(race.winner()::tryFail));
         return race.winner().future();
     }
 
-    /** The client has probably taken the first. */
-    private static Iterator<InetAddress> firstLast(List<InetAddress> addresses) {
+    /**
+     * Runs an attempt that {@linkplain #race connects} to this host. If it fails in a way that another server might not, the next one begins
+     * with the next address, because a server that accepts connections and hangs wins every race. Concurrent failures count once.
+     */
+    public <T> Future<T> attempt(String host, Supplier<Future<T>> attempt, Predicate<Throwable> ofServer) {
+        int turn = turns.getOrDefault(host, 0);
+        return attempt.get().andThen(ended -> {
+            if (ended.failed() && ofServer.test(ended.cause())) {
+                turns.merge(host, turn + 1, Math::max);
+            }
+        });
+    }
+
+    /** Returns all addresses, beginning with the one whose turn it is. In turn 0, the client probably takes the first by itself. */
+    private static Iterator<InetAddress> from(int turn, List<InetAddress> addresses) {
         List<InetAddress> rotated = new ArrayList<>(addresses);
-        Collections.rotate(rotated, -1);
+        Collections.rotate(rotated, -turn);
         return rotated.iterator();
     }
 
@@ -207,7 +237,7 @@ public final class Dialer {
     /** Returns the resolver's addresses, and those that it leaves out of the hosts file. Empty if there is no more than one. */
     private Future<List<InetAddress>> alternatives(String host, Future<List<InetSocketAddress>> lookup) {
         return lookup.compose(resolved -> hostsFile
-                        .ipv6Addresses(host)
+                        .addresses(host)
                         .map(listed -> Stream.concat(
                                         resolved.stream().map(InetSocketAddress::getAddress), listed.stream())
                                 .distinct()

@@ -10,9 +10,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The IPv6 addresses in the hosts file, which the resolver of Vert.x leaves out for a name that also has an IPv4 address there. */
+/** All addresses that the hosts file has for a name. The resolver of Vert.x returns only one of them. */
 final class HostsFile {
 
     private static final Duration TIMEOUT = Duration.ofMillis(200);
@@ -25,11 +26,13 @@ final class HostsFile {
     }
 
     /** Never fails: a file that cannot be read in time has no addresses. */
-    synchronized Future<List<InetAddress>> ipv6Addresses(String host) {
+    synchronized Future<List<InetAddress>> addresses(String host) {
         if (entries == null || entries.isComplete()) {
             entries = vertx.executeBlocking(this::read, false);
         }
-        return entries.map(file -> file.ipv6Entries().getOrDefault(host.toLowerCase(Locale.ROOT), List.of()))
+        return entries.map(file -> Stream.of(file.ipv4Entries(), file.ipv6Entries())
+                        .flatMap(family -> family.getOrDefault(host.toLowerCase(Locale.ROOT), List.of()).stream())
+                        .toList())
                 .timeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .otherwise(List.of());
     }

@@ -68,4 +68,9 @@ public final class DeliveryFailure extends Exception {
         Instant date = HttpDate.parse(header);
         return date == null ? fallback : Duration.between(now, date);
     }
+
+    /** Whether another address of the receiver might have succeeded. */
+    static boolean mayBeOfServer(Throwable failure) {
+        return !(failure instanceof DeliveryFailure known && known.scope == Scope.REJECTED);
+    }
 }

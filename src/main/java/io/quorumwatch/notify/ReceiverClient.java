@@ -9,6 +9,7 @@ import io.quorumwatch.client.Requests;
 import io.quorumwatch.client.TlsPortGuard;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.Urls;
+import io.quorumwatch.config.access.ClientOptions.Proxy;
 import io.quorumwatch.config.access.Secret;
 import io.quorumwatch.config.alerting.HeartbeatConfig;
 import io.quorumwatch.internal.VertxInternals;
@@ -38,7 +39,7 @@ import javax.net.ssl.SSLException;
  * Sends single requests to receivers, each on its own connection. Failure messages contain no secrets.
  *
  * <p>If a receiver's name has several addresses, the next one is tried after a failure or one second, and the request uses the first connection
- * that opens.
+ * that opens. After a failed request, the next one begins with another address.
  */
 final class ReceiverClient implements Transport, AutoCloseable {
 
@@ -180,6 +181,16 @@ final class ReceiverClient implements Transport, AutoCloseable {
         Endpoint endpoint = Endpoint.of(
                 destination.receiver().integration().requestUrl(destination.url()),
                 destination.receiver().config().access());
+        Proxy proxy = endpoint.access().client().proxy();
+        return requests.dialer()
+                .attempt(
+                        proxy == null ? endpoint.host() : proxy.host(),
+                        () -> testPortAndExchange(destination, endpoint, action),
+                        DeliveryFailure::mayBeOfServer);
+    }
+
+    private <T> Future<T> testPortAndExchange(
+            Destination destination, Endpoint endpoint, Function<HttpClientRequest, Future<T>> action) {
         Future<Void> plain = spares.lendTo(
                 () -> destination.secret().isEmpty() ? tlsPorts.check(endpoint) : tlsPorts.checkForSecret(endpoint));
         return (plain.isComplete() ? plain : within(TIMEOUT, plain))

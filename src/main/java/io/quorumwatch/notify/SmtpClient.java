@@ -62,7 +62,12 @@ final class SmtpClient {
     /** Sends a mail that {@code EmailIntegration} has rendered. */
     Future<Void> send(Destination destination, String mail) {
         return queues.computeIfAbsent(destination.receiver().server(), server -> new MailQueue(clock))
-                .submit(session(destination), onAdmitted -> attempt(destination, mail, onAdmitted));
+                .submit(
+                        session(destination),
+                        onAdmitted -> dialer.attempt(
+                                email(destination).host(),
+                                () -> attempt(destination, mail, onAdmitted),
+                                DeliveryFailure::mayBeOfServer));
     }
 
     /** Starts no further mail. */
@@ -107,7 +112,10 @@ final class SmtpClient {
     /** Waits for the greeting and quits. Recipients share a probe that is in progress. */
     Future<Void> probe(Destination destination) {
         runningProbes.values().removeIf(Future::isComplete);
-        return runningProbes.computeIfAbsent(session(destination), session -> connect(destination));
+        return runningProbes.computeIfAbsent(
+                session(destination),
+                session -> dialer.attempt(
+                        email(destination).host(), () -> connect(destination), DeliveryFailure::mayBeOfServer));
     }
 
     private Future<Void> connect(Destination destination) {

@@ -10,18 +10,25 @@ import io.quorumwatch.testing.FakeMember;
 import io.quorumwatch.testing.FakeNameServer;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.Eventually;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpClientAgent;
 import io.vertx.core.http.HttpClientConnection;
 import io.vertx.core.http.HttpConnectOptions;
+import io.vertx.core.net.NetClient;
+import io.vertx.core.net.NetSocket;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.junit5.VertxExtension;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +88,47 @@ class DialerVertxTest {
                     "it connects",
                     Waiting.LIMIT,
                     () -> assertThat(failure(dialer, client, port)).isNull());
+        } finally {
+            vertx.close().await();
+        }
+    }
+
+    @Test
+    void afterAFailureTheNextAttemptBeginsWithAnotherAddress(@TempDir Path directory) throws Exception {
+        Path hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 pager.test\n127.0.0.2 pager.test\n");
+        Vertx vertx = Vertx.vertx(new VertxOptions()
+                .setAddressResolverOptions(new AddressResolverOptions().setHostsPath(hosts.toString())));
+        try {
+            int port = vertx.createNetServer()
+                    .connectHandler(socket -> {})
+                    .listen(0, "127.0.0.1")
+                    .await()
+                    .actualPort();
+            vertx.createNetServer()
+                    .connectHandler(socket -> {})
+                    .listen(port, "127.0.0.2")
+                    .await();
+            Dialer dialer = new Dialer(vertx, Waiting.LIMIT);
+            NetClient client = vertx.createNetClient();
+            Supplier<String> connect = () -> dialer.race(
+                            SocketAddress.inetSocketAddress(port, "pager.test"), client::connect, NetSocket::close)
+                    .await()
+                    .remoteAddress()
+                    .hostAddress();
+            assertThat(connect.get()).isEqualTo("127.0.0.1");
+
+            Promise<Void> hanging = Promise.promise();
+            List<Future<Void>> concurrent = Stream.generate(
+                            () -> dialer.attempt("pager.test", hanging::future, any -> true))
+                    .limit(2)
+                    .toList();
+            hanging.fail("no response");
+            assertThat(concurrent).allMatch(Future::failed);
+
+            Eventually.passes(
+                    "the other address",
+                    Waiting.LIMIT,
+                    () -> assertThat(connect.get()).isEqualTo("127.0.0.2"));
         } finally {
             vertx.close().await();
         }
