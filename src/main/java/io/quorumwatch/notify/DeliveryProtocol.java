@@ -26,6 +26,9 @@ public interface DeliveryProtocol {
     /** Whether the receiver needs this channel's state after the agent has failed to record what it sent. */
     boolean needsUnrecordedState(String alias, Channel channel);
 
+    /** Resolves every further key that the alert of this incident can have had, after the record of its deliveries was lost. */
+    default void resolveUnrecordedKeys(Alert assumed, AlertRules rules) {}
+
     /** Whether a page that has ended is still {@linkplain UndeliveredPages sent as firing}, because its resolution would reach nobody. */
     boolean sendsEndedPages();
 

@@ -71,6 +71,9 @@ final class Dispatcher {
     /** The clusters that may have alerts without a record. */
     private final Set<String> unrecorded = new HashSet<>();
 
+    /** The restored incidents that have paged under keys that are not on record. */
+    private final List<Incident> unrecordedPages = new ArrayList<>();
+
     private Map<String, WatchPlan> plans = Map.of();
     private Map<String, List<String>> dependents = Map.of();
     private @Nullable URI runbook;
@@ -131,11 +134,16 @@ final class Dispatcher {
             upgrade = journal;
             return;
         }
-        journal.clusters().stream()
+        List<Incident> incidents = journal.clusters().stream()
                 .flatMap(cluster -> Stream.ofNullable(cluster.open()))
-                .forEach(incident -> restored.add(incident.id()));
+                .toList();
+        incidents.forEach(incident -> restored.add(incident.id()));
         incomplete = stored.incomplete();
         if (incomplete) {
+            incidents.stream()
+                    .filter(incident -> incident.conditions().stream()
+                            .anyMatch(each -> each.severity().pages()))
+                    .forEach(unrecordedPages::add);
             // The alert about the unwritable disk is the likeliest to have no record.
             unconfirmed.put(agent.alias(), ClusterConfig.AGENT);
         }
@@ -227,6 +235,7 @@ final class Dispatcher {
         if (shared.gate().isCurrent() && watching.compareTo(DeliveryHolds.Reevaluation.LIMIT) >= 0) {
             unconfirmed.entrySet().removeIf(each -> confirm(each.getKey(), each.getValue(), watching));
             unrecorded.removeIf(this::reconcileUnrecorded);
+            unrecordedPages.removeIf(this::resolveUnrecordedKeys);
         }
         receivers.forEach((receiver, sender) -> {
             sender.protocol().tick();
@@ -312,6 +321,22 @@ final class Dispatcher {
         ClusterContext context = context(change.alias(), cluster);
         receivers.forEach((receiver, sender) -> sender.reconciler().assumeOpen(change.incident(), context, channels));
         apply(change, 0);
+        return true;
+    }
+
+    /** Waits until the cluster serves and nothing of it pages, because a later page may use the same keys. Returns whether that is settled. */
+    private boolean resolveUnrecordedKeys(Incident paged) {
+        String cluster = paged.watched();
+        if (!shared.gate().isAlone()) {
+            return true;
+        }
+        Change current = open.of(cluster);
+        boolean over = plans.containsKey(cluster) ? health.serves(cluster) : !health.awaitsClusters();
+        if (!over || (current != null && current.incident().severity().pages())) {
+            return false;
+        }
+        ClusterContext context = context(cluster, cluster);
+        receivers.forEach((receiver, sender) -> sender.reconciler().resolveUnrecordedKeys(paged, context));
         return true;
     }
 

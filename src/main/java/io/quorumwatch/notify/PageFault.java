@@ -139,6 +139,15 @@ public record PageFault(
                 .orElse(null);
     }
 
+    /** Returns every key that it can have opened, whichever of its members was news. */
+    public Stream<String> possibleKeys() {
+        Stream<String> ofMembers = causes.stream()
+                .flatMap(cause -> cause.subjects().stream())
+                .filter(member -> concerns(condition, member))
+                .map(this::keyOf);
+        return Stream.concat(Stream.of(ownKey()), ofMembers).distinct();
+    }
+
     /** Whether the page has reported its condition, on any member. */
     public boolean hasReportedCondition(PageReasons reasons) {
         return reasons.sent().contains(CONDITION + condition.condition());

@@ -58,6 +58,17 @@ final class Reconciler {
         }
     }
 
+    /** Resolves what the receiver may still have of an incident that has stopped paging, and whose deliveries are not on record. */
+    void resolveUnrecordedKeys(Incident restored, ClusterContext context) {
+        AlertRules rules = new AlertRules(receiver, restored, context, false, null);
+        for (Channel channel : channels) {
+            if (channel.audience() != null
+                    && receiver.routes(restored.watched(), context.allLabels(), channel.audience())) {
+                protocol.resolveUnrecordedKeys(rules.adopt(channel, restored.severity(), restored.openedAt()), rules);
+            }
+        }
+    }
+
     /** Applies the changes that have waited for the delivery of a page. */
     void resumeDeferredChanges() {
         table.all().forEach(undelivered::resumeIfDue);

@@ -67,6 +67,30 @@ class OutageAlertTest {
         assertThat(person.byPagerDuty).hasSize(2);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 30, 200})
+    void everyKeyIsResolvedAfterTheDeliveriesAreLost(int secondsUntilRecovery) {
+        world.advance(63);
+        world.fire("kv", page("crash-loop"));
+        world.settle();
+        world.fire("kv", page("crash-loop"), page("certificate-expiring"));
+        world.settle();
+        world.fire("kv", page("crash-loop"), page("certificate-expiring"), page("cluster-not-ready"));
+        world.settle();
+        List<String> open = keys();
+        assertThat(open).hasSize(3);
+
+        world.kill(world.agent());
+        world.agent().loseDeliveries();
+        world.start(world.agent());
+        world.advance(secondsUntilRecovery);
+        assertThat(keys()).containsAll(open);
+        world.recover("kv");
+        world.advance(300);
+
+        assertThat(keys()).isEmpty();
+    }
+
     @Test
     void outagesOfOneMinuteHaveDifferentKeysAndLabels() {
         world.advance(55);

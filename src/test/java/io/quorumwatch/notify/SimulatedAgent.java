@@ -136,6 +136,12 @@ final class SimulatedAgent
         disk.clear();
     }
 
+    /** Loses the deliveries file, and notices that at the next start. */
+    void loseDeliveries() {
+        disk.clear();
+        incomplete = true;
+    }
+
     /** Empties the state directory, and returns the alerts that it had. */
     List<StoredAlert> loseState() {
         List<StoredAlert> lost = List.copyOf(disk.values());

@@ -1,5 +1,7 @@
 package io.quorumwatch.notify.pagerduty;
 
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertRules;
 import io.quorumwatch.notify.AlertText;
@@ -10,12 +12,15 @@ import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.LegacyOutage;
 import io.quorumwatch.notify.Notification;
 import io.quorumwatch.notify.Outbox;
+import io.quorumwatch.notify.PageFault;
+import io.quorumwatch.notify.PageReasons;
 import io.quorumwatch.notify.SequentialProtocol;
 import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -64,6 +69,24 @@ final class PagerDutyProtocol extends SequentialProtocol {
     @Override
     public boolean needsUnrecordedState(String alias, Channel channel) {
         return true;
+    }
+
+    @Override
+    public void resolveUnrecordedKeys(Alert assumed, AlertRules rules) {
+        Alert resolved =
+                assumed.resolve(shared.clock().wall(), null, assumed.content().causes());
+        Outage outage = Outage.of(rules.incident());
+        if (!assumed.outage()) {
+            PageFault.of(assumed, rules.context().conditions()).stream()
+                    .flatMap(PageFault::possibleKeys)
+                    .forEach(key -> table.addOpened(
+                            assumed.channel().key() + "/" + key,
+                            resolved.withReasons(PageReasons.NONE.sendingUnder(key))));
+        } else if (outage != null) {
+            Stream.of(OutageIdentity.values())
+                    .flatMap(identity -> Stream.ofNullable(identity.timeOf(outage)))
+                    .forEach(start -> table.addOpened(EARLIER_OUTAGE + "/" + start, resolved.withOutageStart(start)));
+        }
     }
 
     @Override
