@@ -6,6 +6,7 @@ import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.notify.agent.AgentHealth;
 import io.quorumwatch.notify.agent.DeliveryGate;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -15,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What all outboxes and senders of one agent share. */
 public final class DeliveryContext {
+
+    /** How long after the start a reminder waits for the stored acknowledgements. */
+    private static final Duration LOAD_TIMEOUT = Duration.ofMinutes(1);
 
     private final String agentName;
     private final DeliveryGate gate;
@@ -72,8 +76,9 @@ public final class DeliveryContext {
         return confirmedFailures.test(receiver, failure);
     }
 
-    public boolean isAcknowledged(Alert alert) {
-        return activity.isAcknowledged(alert.cluster());
+    /** Also true, for a limited time, while the acknowledgements are not loaded. */
+    public boolean mayBeAcknowledged(Alert alert) {
+        return activity.isAcknowledged(alert.cluster()) || (activity.isLoading() && nanos() < LOAD_TIMEOUT.toNanos());
     }
 
     /** Returns the receiver's name in timelines and in the log of messages. */

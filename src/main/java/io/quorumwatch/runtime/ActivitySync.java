@@ -37,6 +37,7 @@ final class ActivitySync extends SharedState {
             AgentClock clock) {
         super("incidents/activity.json", "incident-activity", INTERVAL, directory, fleet, clock);
         this.activity = activity;
+        activity.setLoading(directory != null);
     }
 
     @Override
@@ -79,5 +80,6 @@ final class ActivitySync extends SharedState {
     protected void restore(StateDirectory directory, StateFile<?> file) throws IOException {
         directory.requireNoOtherAgent();
         var unused = file.read();
+        activity.setLoading(false);
     }
 }

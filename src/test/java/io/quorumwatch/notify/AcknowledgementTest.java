@@ -99,6 +99,20 @@ class AcknowledgementTest {
     }
 
     @Test
+    void remindersWaitAtMostAMinuteForTheAcknowledgementsToLoad() {
+        Simulation world = new History(1).world;
+        world.advance(PERIOD_SECONDS - 10);
+        world.restart(world.agent());
+        world.agent().activity.setLoading(true);
+        int before = world.slack.messages.size();
+
+        world.advance(58);
+        assertThat(world.slack.messages).hasSize(before);
+        world.advance(5);
+        assertThat(world.slack.last().json().getString("text")).startsWith("Reminder");
+    }
+
+    @Test
     void slackGetsANewOutageAtOnce() {
         History history = new History(1);
         Simulation world = history.world;

@@ -39,6 +39,16 @@ public final class IncidentActivity {
     private final EventStore others = new EventStore();
     private Map<String, List<WaitingMessage>> waiting = Map.of();
     private long revision;
+    private volatile boolean loading;
+
+    /** Sets whether stored acknowledgements are still to be read. */
+    public void setLoading(boolean next) {
+        loading = next;
+    }
+
+    public boolean isLoading() {
+        return loading;
+    }
 
     /** Records the conditions that have ended, and lets an acknowledgement lapse. Pass every change of every incident. */
     public synchronized void update(Incident incident) {

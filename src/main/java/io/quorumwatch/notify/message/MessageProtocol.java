@@ -155,7 +155,7 @@ final class MessageProtocol extends SequentialProtocol {
             }
             table.reviseIfDue(each);
             Instant reminder = reminderAt(each, shared.clock().wall());
-            if (reminder != null && !shared.isAcknowledged(each.alert())) {
+            if (reminder != null && !shared.mayBeAcknowledged(each.alert())) {
                 table.remind(each, reminder);
             }
         }

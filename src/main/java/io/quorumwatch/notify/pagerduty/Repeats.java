@@ -174,7 +174,7 @@ final class Repeats {
     private boolean isDue(Alert page, Schedule schedule) {
         return shared.nanos() - schedule.dueNanos >= standbyDelay(page).toNanos()
                 && isFiring(page)
-                && (schedule.first || !shared.isAcknowledged(page));
+                && (schedule.first || !shared.mayBeAcknowledged(page));
     }
 
     private Duration standbyDelay(Alert page) {
