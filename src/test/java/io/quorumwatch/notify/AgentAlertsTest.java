@@ -335,6 +335,24 @@ class AgentAlertsTest {
     }
 
     @Test
+    void theTitleNamesAFaultThatIsTooLongForIt() throws InvalidConfigException {
+        String recipient = "b".repeat(60) + "@" + "h".repeat(60);
+        Receiver mail = ExampleAlerts.receivers(
+                        "email: {smtp: 'mail.test:25', from: a@h, to: [%s]}".formatted(recipient))
+                .keySet()
+                .iterator()
+                .next();
+        world.configure(mail.config(), world.slack.config());
+        world.mailFailures.put(recipient, new DeliveryFailure("SMTP 550", Scope.REJECTED, Duration.ZERO));
+        world.fire("kv", OUTAGE);
+        world.advance(60);
+
+        assertThat(world.slack.last().json().getString("text"))
+                .contains("agent: notification delivery")
+                .doesNotContain("it has a fault");
+    }
+
+    @Test
     void aRefusedLoginIsReportedAtOnce() throws InvalidConfigException {
         useMail(DeliveryFailure.conclusive("SMTP 535", Scope.RECEIVER, Duration.ofMinutes(2)), "b@h", "c@h");
         world.fire("kv", OUTAGE);

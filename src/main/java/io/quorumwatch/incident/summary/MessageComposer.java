@@ -249,7 +249,7 @@ public final class MessageComposer {
 
     /** Only a reader who knows of the outage reads "serving again" beside a fault. For any other, the two would contradict each other. */
     private Message report(String note, boolean knowsOfOutage) {
-        String fault = isFaultInTitle() ? headline() : summary.service() == Service.SERVING ? "it has a fault" : "";
+        String fault = isFaultInTitle() ? headline() : shortFault();
         String detailed = impact(knowsOfOutage || fault.isEmpty());
         String impact = fits(title(detailed, fault)) ? detailed : state();
         List<String> facts = new ArrayList<>(facts(note));
@@ -261,6 +261,18 @@ public final class MessageComposer {
         String step = plan == null ? step() : MemberHosts.addTo(step(), plan.members());
         boolean canExplain = incident.impact() != null && (plan == null || plan.hasApi());
         return new Message(title(impact, fault), facts, step, canExplain ? details : "");
+    }
+
+    /** Stands for a fault that the title cannot hold. Without an impact, as for the agent itself, it is all that the title says. */
+    private String shortFault() {
+        if (incident.impact() != null) {
+            return summary.service() == Service.SERVING ? "it has a fault" : "";
+        }
+        String fault = mainFault();
+        while (!fault.isEmpty() && !fits(title(state(), fault + "…"))) {
+            fault = fault.substring(0, Math.max(0, fault.lastIndexOf(' ')));
+        }
+        return fault.isEmpty() ? leading.cause() : fault + "…";
     }
 
     /** The sentences that may fill the remaining room, the most useful first. What merely follows from a proven fault is left out. */
