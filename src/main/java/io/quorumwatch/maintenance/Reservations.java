@@ -17,6 +17,7 @@ import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,10 @@ public final class Reservations {
 
     private static final String NAME = "reservations";
     private static final int MAX_ADDRESSES = 8;
+
+    /** Long enough for the holder of a lost reservation to stop its member, which the rules then see. */
+    private static final Duration DOUBT_AFTER_DAMAGE = Duration.ofMinutes(5);
+
     private static final Logger logger = LoggerFactory.getLogger(Reservations.class);
 
     /** Whether the member had a reservation, and the number of other agents that have not confirmed its end. */
@@ -126,6 +131,17 @@ public final class Reservations {
 
     List<String> problems() {
         return store.problems();
+    }
+
+    /** Says why a reservation may have been lost in the last five minutes; empty if none was. May be called from any thread. */
+    public Optional<String> recentLoss(Instant now) {
+        return Optional.ofNullable(store.damage())
+                .filter(damage -> Duration.between(damage.foundAt(), now).abs().compareTo(DOUBT_AFTER_DAMAGE) < 0)
+                .map(damage ->
+                        "The agent's reservations file was damaged, so another restart may be reserved. This ends at "
+                                + damage.foundAt().plus(DOUBT_AFTER_DAMAGE).truncatedTo(ChronoUnit.SECONDS)
+                                + ". If no other restart is under way, end it sooner by deleting " + damage.copy()
+                                + ".");
     }
 
     /** The cluster's reservation; of several, the one that lasts longest. May be called from any thread. */

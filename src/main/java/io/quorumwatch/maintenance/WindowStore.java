@@ -4,9 +4,13 @@ import io.quorumwatch.internal.LimitText;
 import io.quorumwatch.internal.disk.DiskTrouble;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.ClockSteps;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +27,10 @@ final class WindowStore {
     private final @Nullable WindowFile file;
     private volatile WindowSet set = WindowSet.EMPTY;
     private volatile List<String> problems = List.of();
+    private volatile @Nullable Damage damage;
+
+    /** The copy of a damaged file that the operator has not deleted, and when the damage was found. */
+    record Damage(Path copy, Instant foundAt) {}
 
     /** The name is that of the file, without its extension. Each time that the store is given must have been observed by {@code steps}. */
     WindowStore(@Nullable StateDirectory directory, String name, ClockSteps steps) {
@@ -43,6 +51,12 @@ final class WindowStore {
         return problems;
     }
 
+    /** Returns the latest damage, or null. */
+    @Nullable
+    Damage damage() {
+        return damage;
+    }
+
     /** Adds a window, unless it cannot be persisted. If its id is known, the first window stays, and must not have ended. */
     void add(Window window, Instant now) {
         Window first = set.windows().get(window.id());
@@ -52,6 +66,9 @@ final class WindowStore {
                     Kind.CONFLICT,
                     "the window of this Idempotency-Key has ended",
                     "use a new key to add another window");
+        }
+        if (first != null) {
+            return;
         }
         if (file == null) {
             throw new MaintenanceException(
@@ -105,7 +122,9 @@ final class WindowStore {
             if (stored.damaged() || !set.equals(stored.set())) {
                 set = file.merge(set, merged -> retain(merged, now));
             }
-            problems = file.backups().stream()
+            List<Path> backups = file.backups();
+            damage = latestDamage(backups, stored.damaged(), now);
+            problems = backups.stream()
                     .map(backup -> "the " + name
                             + " file was damaged, so entries may be missing; compare them with the copy in " + backup
                             + ", then delete it")
@@ -115,6 +134,20 @@ final class WindowStore {
             problems = List.of(describe(file, failure));
             return false;
         }
+    }
+
+    /** The time of a copy stands for damage that an earlier run has found. */
+    private @Nullable Damage latestDamage(List<Path> backups, boolean foundNow, Instant now) {
+        Damage known = damage;
+        if (backups.isEmpty() || (known != null && !foundNow && backups.contains(known.copy()))) {
+            return backups.isEmpty() ? null : known;
+        }
+        Path latest = Collections.max(backups, Comparator.comparing(WindowStore::modifiedAt));
+        return new Damage(latest, foundNow ? now : Instants.earlier(modifiedAt(latest), now));
+    }
+
+    private static Instant modifiedAt(Path file) {
+        return Instant.ofEpochMilli(file.toFile().lastModified());
     }
 
     /** By a clock that is ahead, everything looks old. */

@@ -227,17 +227,17 @@ public record RestartAdvice(
 
     /** This advice, turned into a refusal by another caller's reservation. */
     public RestartAdvice refusedBy(Reservation held) {
+        return refusedAsReserved(List.of(held.member()), held.describe());
+    }
+
+    /** This advice after reservations may have been lost. The start of a member takes nothing from their holders. */
+    public RestartAdvice afterLostReservations(String why) {
+        return !safe || reason == Reason.ALREADY_DOWN ? this : refusedAsReserved(List.of(), why);
+    }
+
+    private RestartAdvice refusedAsReserved(List<String> members, String why) {
         return new RestartAdvice(
-                false,
-                Reason.RESERVED,
-                voters,
-                majority,
-                remaining,
-                failureTolerance,
-                leads,
-                List.of(held.member()),
-                held.describe(),
-                List.of());
+                false, Reason.RESERVED, voters, majority, remaining, failureTolerance, leads, members, why, List.of());
     }
 
     /** The explanation followed by the warnings, so that a client that shows only this text misses nothing. */

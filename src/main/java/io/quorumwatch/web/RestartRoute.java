@@ -94,8 +94,12 @@ final class RestartRoute {
         // A reload may have removed the cluster or the member in the meantime.
         return validated(request, (cluster, member) -> {
             Instant now = clock.wall();
-            RestartAdvice advice = RestartAdvice.of(
+            RestartAdvice byRules = RestartAdvice.of(
                     cluster, member, now, requestedAt, DcsHealth.in(health.report()), incidents.open(cluster.name()));
+            RestartAdvice advice = reservations
+                    .recentLoss(now)
+                    .map(byRules::afterLostReservations)
+                    .orElse(byRules);
             if (advice.reason() == RestartAdvice.Reason.STALE && retries > 0) {
                 return adviseLater(request, requestedAt, retries - 1);
             }

@@ -65,6 +65,16 @@ class WindowStoreTest {
     }
 
     @Test
+    void aRepeatedIdNeedsNoWrite() throws IOException {
+        WindowSet before = store.set();
+        Files.writeString(file, "{\"format_version\":2}");
+
+        store.add(window("first"), NOW);
+
+        assertThat(store.set()).isEqualTo(before);
+    }
+
+    @Test
     void keepsADamagedFileAndReportsItUntilItIsDeleted() throws IOException {
         String damaged = Files.readString(file).replaceFirst("\"kv\"", "");
         Files.writeString(file, damaged);

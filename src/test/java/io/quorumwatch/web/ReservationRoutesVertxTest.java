@@ -20,12 +20,15 @@ import io.quorumwatch.health.Reading;
 import io.quorumwatch.health.SetClock;
 import io.quorumwatch.internal.disk.StateDirectories;
 import io.quorumwatch.maintenance.MaintenanceManager;
+import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.restart.Reservation;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ClusterStateTracker;
 import io.quorumwatch.state.channel.Approval;
 import io.quorumwatch.state.channel.LocalChannel;
 import io.quorumwatch.testing.TestClusters;
+import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -45,6 +48,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The command line against agents a, b and c on a network in memory. The test sets the cluster's snapshot and its owner. */
 class ReservationRoutesVertxTest {
@@ -107,6 +112,32 @@ class ReservationRoutesVertxTest {
         assertThat(cli("a", "server-3").out()).contains("(reserved)");
         scrape(Committee.look(3, 2, Site.START).with(Signal.START_TIME, 2000));
         assertThat(reserve("c", "server-3", "bob").code()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDamagedFileRefusesRestartsForFiveMinutesOrUntilItsCopyIsDeleted(boolean deleted) throws Exception {
+        assertThat(reserve("a", "server-2", "alice").code()).isZero();
+        stopAgents();
+        for (String agent : AGENTS) {
+            Files.writeString(directory.resolve(agent).resolve("reservations.jsonl"), "");
+            start(agent);
+        }
+        Reservations reservations = managers.get("a").reservations();
+
+        CliHarness.Ended refused = reserve("b", "server-3", "bob");
+        assertThat(refused.code()).isOne();
+        assertThat(refused.out()).contains("(reserved)", "was damaged", "This ends at 2026-05-01T12:05:00Z");
+        if (deleted) {
+            Files.delete(Path.of(refused.out().strip().replaceFirst(".* deleting (.*)\\.$", "$1")));
+            Eventually.passes(
+                    "an approval",
+                    Waiting.LIMIT,
+                    () -> assertThat(cli("b", "server-3").code()).isZero());
+        } else {
+            assertThat(reservations.recentLoss(Site.START.plusSeconds(299))).isPresent();
+            assertThat(reservations.recentLoss(Site.START.plusSeconds(300))).isEmpty();
+        }
     }
 
     @Test
