@@ -1,5 +1,6 @@
 package io.quorumwatch.config;
 
+import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.internal.LimitText;
 import java.io.Serial;
 import java.util.ArrayDeque;
@@ -30,6 +31,9 @@ public final class BoundedParser extends ParserImpl {
 
     /** Enough for the default of {@code agent.max-members}, even if each member is a cluster of its own. */
     static final int MAX_NODES = 200_000;
+
+    private static final long NODES_IN_HEAP =
+            HeapRoom.yamlNodes(Runtime.getRuntime().maxMemory());
 
     /** With each alias counted as what it stands for. It bounds the cost of reading the tree. */
     private static final int MAX_EXPANDED_NODES = 1_000_000;
@@ -82,6 +86,12 @@ public final class BoundedParser extends ParserImpl {
         if (nodes > MAX_NODES) {
             throw new Excess(
                     line, "file too large", "at most " + LimitText.count(MAX_NODES) + " keys and values in a file");
+        }
+        if (nodes > NODES_IN_HEAP) {
+            throw new Excess(
+                    line,
+                    "file too large for the heap",
+                    "at most " + LimitText.count(NODES_IN_HEAP) + " keys and values, or more memory");
         }
         if (expanded > MAX_EXPANDED_NODES) {
             throw new Excess(

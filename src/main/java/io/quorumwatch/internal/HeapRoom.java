@@ -10,11 +10,23 @@ public final class HeapRoom {
 
     private static final long BASE_BYTES = 64 * MEGABYTE;
 
+    private static final long YAML_NODE_BYTES = 200;
+
     private HeapRoom() {}
 
     /** Returns the number of members that fit into a heap of this maximum size. */
     public static long members(long heapBytes) {
         return Math.max(0, (heapBytes - BASE_BYTES) / MEMBER_BYTES);
+    }
+
+    /** Whether the members are so many that this heap would not last, even without the headroom of the estimate. */
+    public static boolean isExhaustedBy(int members, long heapBytes) {
+        return members > members(Math.min(heapBytes, Long.MAX_VALUE / 2) * 2);
+    }
+
+    /** Returns how many keys and values of a file can be parsed beside what is running. They may take a quarter of the heap. */
+    public static long yamlNodes(long heapBytes) {
+        return heapBytes / 4 / YAML_NODE_BYTES;
     }
 
     /** Returns the JVM option for a heap that fits the members, with a tenth extra for space that collectors reserve. */

@@ -3,6 +3,7 @@ package io.quorumwatch.runtime;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.EventBusAddress;
+import io.quorumwatch.internal.HeapRoom;
 import io.quorumwatch.internal.VertxSupport;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
@@ -45,6 +46,15 @@ final class Prerequisites {
     }
 
     private Prerequisites() {}
+
+    /** Throws {@link IllegalStateException} if a reload adds more members than the heap can hold. */
+    static void checkHeap(AgentConfig next, AgentConfig running, long heapBytes) {
+        int members = Math.min(next.memberCount(), next.agent().maxMembers());
+        if (members > running.memberCount() && HeapRoom.isExhaustedBy(members, heapBytes)) {
+            throw new IllegalStateException("the heap cannot hold " + members
+                    + " members; restart the agent with more memory, such as " + HeapRoom.options(members));
+        }
+    }
 
     /** Throws {@link IllegalStateException} with the first thing that is missing. */
     static void check(AgentConfig config, Profiles profiles, boolean inFleet) {

@@ -28,12 +28,14 @@ public final class Reconfiguration {
     private final ClusterChanges changes;
     private final AtomicBoolean replanQueued = new AtomicBoolean();
     private Set<String> clusters;
+    private volatile AgentConfig configured;
 
     Reconfiguration(AgentConfig config, WebConfig web, AgentParts parts, Lifecycle lifecycle) {
         this.parts = parts;
         this.lifecycle = lifecycle;
         this.web = web;
         clusters = ClusterChanges.names(config);
+        configured = config;
         changes = new ClusterChanges(config, this::changeClusters);
     }
 
@@ -68,6 +70,12 @@ public final class Reconfiguration {
 
     private Future<Void> applyReload(AgentConfig next, @Nullable WebConfig nextWeb) {
         parts.raftMembers.checkReload(next);
+        if (parts.fleet == null) {
+            Prerequisites.checkHeap(
+                    changes.addTo(next),
+                    parts.active.requested(),
+                    Runtime.getRuntime().maxMemory());
+        }
         Future<Void> webChanged = nextWeb != null && parts.atStart.http().enabled()
                 ? parts.http.face().change(nextWeb)
                 : Future.succeededFuture();
@@ -148,11 +156,13 @@ public final class Reconfiguration {
     private Future<Void> apply(AgentConfig next, Supplier<Future<Void>> changeReceivers) {
         Set<String> before = clusters;
         clusters = ClusterChanges.names(next);
+        configured = next;
         return applyClusters(next, changeReceivers).andThen(applied -> forgetRemoved(before));
     }
 
     /** Clusters that were removed while the agent was stopped. A host may still add its own. */
     void forgetUnconfigured() {
+        parts.discovery.pruneRosters(() -> configured.clusters());
         if (!parts.outputs.awaited().isWaiting()) {
             parts.outputs.history().records().forgetPositions(name -> !clusters.contains(name));
         }

@@ -9,6 +9,7 @@ import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.OnContext;
+import io.quorumwatch.internal.time.PollLoop;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.source.scrape.reader.ScrapeObserver;
@@ -28,8 +29,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -158,6 +161,14 @@ public final class MemberDiscovery extends VerticleBase {
             }
             return promise.future();
         });
+    }
+
+    /** Has the rosters of removed clusters deleted. In a fleet, the configured clusters include those that other agents watch. */
+    public void pruneRosters(Supplier<List<ClusterConfig>> all) {
+        PollLoop.Attempt prune =
+                tick -> context.executeBlocking(Executors.callable(() -> rosters.prune(all.get(), tick.at())));
+        context.runOnContext(unused ->
+                new PollLoop(Timers.of(vertx), clock, RosterExpiry.INTERVAL, prune).start(RosterExpiry.INTERVAL));
     }
 
     /** Returns an observer that also passes every scrape to its cluster's roster. */

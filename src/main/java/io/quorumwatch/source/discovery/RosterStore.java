@@ -18,7 +18,9 @@ import io.quorumwatch.internal.disk.StateFile;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,7 @@ import org.slf4j.LoggerFactory;
 final class RosterStore {
 
     private static final int VERSION = 1;
+    private static final String FOLDER = "rosters";
     private static final Logger logger = LoggerFactory.getLogger(RosterStore.class);
     private static final ObjectMapper JSON = new ObjectMapper()
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
@@ -117,6 +120,22 @@ final class RosterStore {
         return changed;
     }
 
+    /** Deletes the rosters of the clusters that were removed long ago. */
+    void prune(List<ClusterConfig> configured, Instant now) {
+        if (directory == null || !Files.isDirectory(directory.path().resolve(FOLDER))) {
+            return;
+        }
+        try {
+            directory.lock();
+            for (String key : RosterExpiry.find(directory.path().resolve(FOLDER), configured, now)) {
+                file(directory, key).write(() -> null);
+                List.of(files, states, readLate).forEach(each -> each.remove(key));
+            }
+        } catch (IOException failure) {
+            warn(failure);
+        }
+    }
+
     /** Until the cluster lists its members again, those of a file that was read late may be the only record of a lost voter. */
     private Roster.State withReadLate(String key, Roster.State current) {
         Roster.State stored = readLate.get(key);
@@ -139,9 +158,10 @@ final class RosterStore {
     }
 
     private StateFile<Roster.State> file(StateDirectory in, String key) {
+        String name = FOLDER + "/" + key + ".json";
         return files.computeIfAbsent(
-                "rosters/" + key + ".json",
-                name -> in.file(
+                key,
+                absent -> in.file(
                         name, content -> parse(content, in.path().resolve(name)), stored -> readLate.put(key, stored)));
     }
 
