@@ -63,8 +63,16 @@ class AcceptedFormsTest {
             discover: {file_sd: ~/a.json}                 | discover: {file-sd: [/home/op/a.json]}
             """)
     void clusterSettings(String written, String canonical) throws Exception {
-        assertThat(parse("", written)).isEqualTo(parse("", canonical));
+        assertThat(parse("", written))
+                .usingRecursiveComparison()
+                .ignoringFieldsMatchingRegexes(".*schemeAssumed")
+                .isEqualTo(parse("", canonical));
         assertThat(ConfigSchemas.errors(yaml("", written))).isEmpty();
+    }
+
+    @Test
+    void anAddedSchemeIsAChangeThatAReloadApplies() throws Exception {
+        assertThat(parse("", "members: ['a:1']")).isNotEqualTo(parse("", "members: ['http://a:1']"));
     }
 
     @ParameterizedTest

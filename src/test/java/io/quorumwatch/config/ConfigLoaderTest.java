@@ -194,7 +194,7 @@ class ConfigLoaderTest {
                         "members.kv.internal",
                         "AAAA",
                         2379,
-                        MemberConfig.Access.PLAIN,
+                        MemberConfig.Access.PLAIN.withSchemeAssumed(),
                         false,
                         null,
                         null));

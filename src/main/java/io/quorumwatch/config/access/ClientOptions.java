@@ -40,14 +40,16 @@ public record ClientOptions(
         this(basicPassword, authorization, headers, proxy, false, false);
     }
 
-    /** Ignores the two precautions: a receiver or member is the same however its address is spelled. */
+    /** Compares the two precautions too, so that a reload applies a scheme that was added to an address. */
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ClientOptions that
                 && Objects.equals(basicPassword, that.basicPassword)
                 && Objects.equals(authorization, that.authorization)
                 && headers.equals(that.headers)
-                && Objects.equals(proxy, that.proxy);
+                && Objects.equals(proxy, that.proxy)
+                && schemeAssumed == that.schemeAssumed
+                && passwordOnDemand == that.passwordOnDemand;
     }
 
     /** Part of a receiver's id, which the agents of a fleet compare, so the value must not change between releases. */
