@@ -152,6 +152,23 @@ class RaftGroupVertxTest {
         assertNeverDown();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLinkIsLostOnlyIfItsPeerIsStillAVoter(boolean removed) throws Exception {
+        start();
+        for (int change = 0; change < 5; change++) {
+            world.member("n1", () -> leader("n2", "n3").put("voters", NAMES));
+            world.run(40);
+            world.member("n1", () -> leader("n2").put("voters", removed ? NAMES.subList(0, 2) : NAMES));
+            world.run(6);
+        }
+
+        assertThat(world.incidents.stream()
+                        .flatMap(incident -> incident.conditions().stream())
+                        .anyMatch(each -> each.condition().equals("bond-flapping")))
+                .isEqualTo(!removed);
+    }
+
     @Test
     void aVoterThatReplacesAWatchedMemberWarns() throws Exception {
         start();

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
 import io.quorumwatch.judge.MemberView;
+import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.picture.LinkGraph;
 import io.quorumwatch.state.picture.LinkReport;
 import io.quorumwatch.state.picture.LinkState;
@@ -100,7 +101,7 @@ final class BondLosses {
             if (peer == member || !mayBeLost) {
                 continue;
             }
-            if (explains(peer, now, now)) {
+            if (explains(view, peer, now, now)) {
                 fewer--;
             } else {
                 peers.add(peer.name());
@@ -122,7 +123,7 @@ final class BondLosses {
                 each.hasNext(); ) {
             Map.Entry<String, List<Loss>> entry = each.next();
             MemberView member = view.member(entry.getKey());
-            if (member == null || !member.joined(now)) {
+            if (member == null || hasLeft(view, member, now)) {
                 each.remove();
                 continue;
             }
@@ -141,7 +142,7 @@ final class BondLosses {
         double isLost = loss.bonds();
         for (String name : loss.peers()) {
             MemberView peer = view.member(name);
-            if (peer == null || explains(peer, loss.at(), now)) {
+            if (peer == null || explains(view, peer, loss.at(), now)) {
                 mayBeLost--;
                 isLost--;
             } else if (!hasGoneOn(view, peer, loss)) {
@@ -171,10 +172,15 @@ final class BondLosses {
         }
     }
 
+    /** Whether the member has stopped, or was removed from the member list. */
+    private static boolean hasLeft(ClusterView view, MemberView member, Instant now) {
+        return !member.joined(now) || ReportedPeers.isUnlisted(view.state(), member.observed());
+    }
+
     /** Whether the peer ended, or had begun shortly before. */
-    private static boolean explains(MemberView peer, Instant lostAt, Instant now) {
+    private static boolean explains(ClusterView view, MemberView peer, Instant lostAt, Instant now) {
         Instant started = peer.startedAt();
-        return !peer.joined(now) || (started != null && lostAt.isBefore(started.plus(RESTART_EXPLAINS)));
+        return hasLeft(view, peer, now) || (started != null && lostAt.isBefore(started.plus(RESTART_EXPLAINS)));
     }
 
     double count(MemberView member, Instant now) {
