@@ -19,7 +19,7 @@ public final class BearerToken {
 
     private BearerToken() {}
 
-    /** Compares the token with a file, which is read every time so that it can be rotated. Fails if the file is unreadable. */
+    /** Compares the token with a file, which is read every time so that it can be rotated. Fails unless the file is readable and has one line. */
     public static Future<Boolean> matches(Vertx vertx, String token, Path file) {
         return vertx.fileSystem()
                 .props(file.toString())
@@ -28,7 +28,10 @@ public final class BearerToken {
                         : vertx.fileSystem().readFile(file.toString()))
                 .compose(content -> {
                     try {
-                        return Future.succeededFuture(same(token, SecretText.of(content.getBytes())));
+                        String expected = SecretText.of(content.getBytes());
+                        return expected.lines().count() == 1
+                                ? Future.succeededFuture(same(token, expected))
+                                : Future.failedFuture("not one line");
                     } catch (IOException invalid) {
                         return Future.failedFuture(invalid);
                     }

@@ -87,7 +87,10 @@ final class WriteAuthorizer {
                                 hasLogin(request.request()) ? 403 : 401,
                                 "invalid token in the " + header + " header",
                                 "use the token in the agent's http.write-token-file"))
-                .otherwise(new Refused(503, "http.write-token-file cannot be read", "make it readable for the agent"));
+                .otherwise(new Refused(
+                        503,
+                        "http.write-token-file cannot be read, is empty or has several lines",
+                        "put the token on its only line, and make it readable for the agent"));
     }
 
     /** A browser forgets its login when a request that carried it gets status 401. */
