@@ -14,6 +14,8 @@ import io.quorumwatch.testing.Waiting;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -282,11 +285,25 @@ class StatusCommandTest {
     }
 
     @Test
+    void thePasswordCanComeFromAFile(@TempDir Path directory) throws IOException {
+        String file = Files.writeString(directory.resolve("password"), "p@ss word\r\n")
+                .toString();
+        agent.wants("Basic YWRhOnBAc3Mgd29yZA==").says("/health", 200, health("ready", "acme/leader ready"));
+
+        assertThat(cli.run("status", "--url", "ada@" + agent.hostAndPort(), "--password-file", file)
+                        .code())
+                .isZero();
+        assertThat(cli.run("status", "--url", agent.url(), "--password-file", file)
+                        .err())
+                .contains("needs a user");
+    }
+
+    @Test
     void whereAUserIsWantedTheMessageTellsHowToNameOne() {
         agent.wants("Basic x");
         Ended ended = ask();
         assertThat(ended.code()).isEqualTo(3);
-        assertThat(ended.err()).contains("http://USER:PASSWORD@HOST:PORT");
+        assertThat(ended.err()).contains("http://USER@HOST:PORT", "QUORUMWATCH_PASSWORD");
     }
 
     @Test

@@ -22,6 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Where a running agent is asked; a mixin for the commands that ask one. */
@@ -41,7 +42,7 @@ public final class AgentAddress {
             names = "--url",
             paramLabel = "URL",
             description = "URL or HOST:PORT of the running agent. For basic authentication use"
-                    + " http://USER:PASSWORD@HOST:PORT; default: " + DEFAULT)
+                    + " http://USER@HOST:PORT; default: " + DEFAULT)
     private @Nullable String url;
 
     @Option(
@@ -50,6 +51,10 @@ public final class AgentAddress {
             description = "CA certificate (PEM) used to verify the agent; default: system trust store")
     private @Nullable Path authorities;
 
+    @Mixin
+    private AgentPassword password = new AgentPassword();
+
+    private @Nullable Base base;
     private @Nullable HttpClient client;
 
     /** This agent and no other. */
@@ -61,7 +66,7 @@ public final class AgentAddress {
 
     /** Whether anything was said of where a running agent is and how to reach it. */
     public boolean given() {
-        return url != null || authorities != null;
+        return url != null || authorities != null || password.hasFile();
     }
 
     /**
@@ -121,7 +126,8 @@ public final class AgentAddress {
     private static CommandFailure loginFailure(Base base) {
         return CommandFailure.failed(
                 base.authorization == null
-                        ? base.shown + ": authentication required; use --url http://USER:PASSWORD@HOST:PORT"
+                        ? base.shown + ": authentication required; use --url http://USER@HOST:PORT, with "
+                                + AgentPassword.VARIABLE + " or --password-file FILE"
                         : base.shown + ": invalid username or password");
     }
 
@@ -130,13 +136,23 @@ public final class AgentAddress {
         return URLEncoder.encode(text, StandardCharsets.UTF_8).replace("+", "%20");
     }
 
-    /** Without a scheme, {@code --ca-file} implies HTTPS, so that credentials are not sent in plain text by mistake. */
+    /** The password is read once, because its file may be a pipe. */
     private Base base() {
-        if (url != null && HOST_AND_PORT.matcher(url).matches()) {
-            return Base.of(
-                    (authorities == null ? "http://" : "https://") + (url.startsWith(":") ? "127.0.0.1" : "") + url);
+        if (base == null) {
+            base = Base.of(fullUrl(), password.read());
+            if (password.hasFile() && base.authorization == null) {
+                throw CommandFailure.usage("--password-file needs a user, as in --url http://USER@HOST:PORT");
+            }
         }
-        return Base.of(url == null ? DEFAULT : url);
+        return base;
+    }
+
+    /** Without a scheme, {@code --ca-file} implies HTTPS, so that credentials are not sent in plain text by mistake. */
+    private String fullUrl() {
+        if (url != null && HOST_AND_PORT.matcher(url).matches()) {
+            return (authorities == null ? "http://" : "https://") + (url.startsWith(":") ? "127.0.0.1" : "") + url;
+        }
+        return url == null ? DEFAULT : url;
     }
 
     private static HttpRequest.Builder request(Base base, String path) {
@@ -224,7 +240,7 @@ public final class AgentAddress {
      */
     private record Base(String shown, @Nullable String authorization) {
 
-        static Base of(String text) {
+        static Base of(String text, @Nullable String password) {
             try {
                 URI uri = new URI(text);
                 boolean http = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
@@ -235,7 +251,9 @@ public final class AgentAddress {
                         && uri.getRawFragment() == null) {
                     String port = uri.getPort() < 0 ? "" : ":" + uri.getPort();
                     String path = uri.getRawPath().replaceAll("/+$", "");
-                    return new Base(uri.getScheme() + "://" + uri.getHost() + port + path, UserInfo.authorization(uri));
+                    return new Base(
+                            uri.getScheme() + "://" + uri.getHost() + port + path,
+                            UserInfo.authorization(uri, password == null ? "" : password));
                 }
             } catch (URISyntaxException | IllegalArgumentException wrong) {
                 // Said below; the text may hold a password.

@@ -11,14 +11,14 @@ public final class UserInfo {
 
     private UserInfo() {}
 
-    /** The header that says them; null when the address has none. */
-    public static @Nullable String authorization(URI address) {
+    /** The header that says them; null when the address has none. {@code password} applies if it has only a user. */
+    public static @Nullable String authorization(URI address, String password) {
         String info = address.getRawUserInfo();
         if (info == null) {
             return null;
         }
         String decoded = URLDecoder.decode(info.replace("+", "%2B"), StandardCharsets.UTF_8);
-        String pair = decoded.contains(":") ? decoded : decoded + ":";
+        String pair = decoded.contains(":") ? decoded : decoded + ":" + password;
         return "Basic " + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
     }
 

@@ -83,7 +83,7 @@ record MemberSource(
     private static MemberConfig member(String place) {
         try {
             URI url = URI.create(UserInfo.without(place));
-            String login = UserInfo.authorization(URI.create(place));
+            String login = UserInfo.authorization(URI.create(place), "");
             ClientOptions client = new ClientOptions(
                     null,
                     null,
