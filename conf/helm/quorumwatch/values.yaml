@@ -33,7 +33,8 @@ extraArgs: []
 reloadOnChange: true
 
 fleet:
-  enabled: false
+  # Default: true if the guard enforces.
+  enabled:
   # Number of pods.
   agents: 3
   # Agents that watch each cluster.
@@ -89,6 +90,8 @@ persistence:
   size: 1Gi
   # Default: the cluster's default class.
   storageClass: ""
+  # With enabled: false, a directory on each node that keeps the journal. User 65534 must own it.
+  hostPath: ""
 
 # Moves the agent's probes to a port that needs no password, and stays out of the Service. The chart then sets http.health-listen.
 healthPort:

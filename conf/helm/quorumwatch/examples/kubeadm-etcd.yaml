@@ -25,5 +25,5 @@ nodeSelector: {node-role.kubernetes.io/control-plane: ""}
 tolerations:
   - {key: node-role.kubernetes.io/control-plane, operator: Exists, effect: NoSchedule}
 
-# kubeadm installs no storage class.
-persistence: {enabled: false}
+# kubeadm installs no storage class. On each control plane node, first run: install -d -o 65534 -m 700 /var/lib/quorumwatch
+persistence: {enabled: false, hostPath: /var/lib/quorumwatch}

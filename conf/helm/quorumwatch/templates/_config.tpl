@@ -30,8 +30,8 @@
     {{- if and $pods (not $pods.host) (not $pods.kubeconfig) }}{{ $_ = set $pods "host" (printf "{svc}.%s" $.Values.clusterDomain) }}{{ end -}}
   {{- end -}}
 {{- end -}}
-{{- if .Values.fleet.enabled -}}
-  {{- if $agent.id }}{{ fail "remove config.agent.id: each agent of a fleet is named after its pod" }}{{ end -}}
+{{- if include "quorumwatch.hasFleet" . -}}
+  {{- if $agent.id }}{{ fail "remove config.agent.id: each agent of a fleet is named after its pod. For a single agent, set fleet.enabled=false" }}{{ end -}}
   {{- $_ = set $config "fleet" (include "quorumwatch.fleet" . | fromYaml) -}}
 {{- end -}}
 {{- if $config.guard }}{{ fail "config.guard is set by the chart: use the guard values instead" }}{{ end -}}

@@ -72,6 +72,12 @@ timeoutSeconds: 5
 {{- end -}}
 {{- end }}
 
+{{/* A single agent's drain would release every eviction, so an enforcing guard gets a fleet by default. */}}
+{{- define "quorumwatch.hasFleet" -}}
+{{- $default := and .Values.guard.enabled (eq .Values.guard.mode "enforce") -}}
+{{- if kindIs "bool" .Values.fleet.enabled | ternary .Values.fleet.enabled $default }}true{{ end -}}
+{{- end -}}
+
 {{- define "quorumwatch.fleetSecret" -}}
 {{- .Values.fleet.tlsSecret | default (printf "%s-fleet-tls" (include "quorumwatch.name" .)) -}}
 {{- end }}

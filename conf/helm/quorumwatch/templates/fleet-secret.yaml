@@ -1,4 +1,4 @@
-{{- if and .Values.fleet.enabled (not .Values.fleet.tlsSecret) (not .Values.fleet.insecurePlaintext) }}
+{{- if and (include "quorumwatch.hasFleet" .) (not .Values.fleet.tlsSecret) (not .Values.fleet.insecurePlaintext) }}
 {{- $name := include "quorumwatch.fleetSecret" . }}
 {{- $host := printf "%s-headless.%s.svc" (include "quorumwatch.name" .) .Release.Namespace }}
 {{- $kept := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}

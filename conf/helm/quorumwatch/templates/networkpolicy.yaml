@@ -14,7 +14,7 @@ spec:
       from:
         {{- toYaml . | nindent 8 }}
     {{- end }}
-    {{- if .Values.fleet.enabled }}
+    {{- if include "quorumwatch.hasFleet" . }}
     - ports: [{port: 5701}, {port: 5801}]
       from:
         - podSelector:
@@ -31,7 +31,7 @@ spec:
   {{- if .Values.networkPolicy.egress }}
   egress:
     - ports: [{port: 53, protocol: UDP}, {port: 53, protocol: TCP}]
-    {{- if .Values.fleet.enabled }}
+    {{- if include "quorumwatch.hasFleet" . }}
     - ports: [{port: 5701}, {port: 5801}]
       to:
         - podSelector:

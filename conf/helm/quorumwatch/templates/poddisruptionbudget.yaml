@@ -1,4 +1,4 @@
-{{- if .Values.fleet.enabled }}
+{{- if include "quorumwatch.hasFleet" . }}
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:

@@ -29,7 +29,7 @@ spec:
     {{- include "quorumwatch.selector" . | nindent 4 }}
   ports:
     - {name: http, port: 9745}
-    {{- if .Values.fleet.enabled }}
+    {{- if include "quorumwatch.hasFleet" . }}
     - {name: membership, port: 5701}
     - {name: event-bus, port: 5801}
     {{- end }}

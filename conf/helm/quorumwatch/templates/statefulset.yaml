@@ -1,5 +1,5 @@
 {{- $config := include "quorumwatch.config" . | fromYaml }}
-{{- $fleet := .Values.fleet.enabled }}
+{{- $fleet := not (empty (include "quorumwatch.hasFleet" .)) }}
 {{- $pods := include "quorumwatch.pods" . | fromYaml }}
 {{- $needsRestart := .Values.reloadOnChange | ternary (list $config.agent.id $config.http (omit ($config.fleet | default dict) "size" "allow")) (list $config .Values.files) }}
 {{- $repository := required "image.repository is required: build conf/Containerfile and push it" .Values.image.repository -}}
@@ -133,7 +133,11 @@ spec:
           emptyDir: {}
         {{- if not .Values.persistence.enabled }}
         - name: journal
+          {{- with .Values.persistence.hostPath }}
+          hostPath: {path: {{ quote . }}, type: Directory}
+          {{- else }}
           emptyDir: {}
+          {{- end }}
         {{- end }}
         {{- range $index, $name := .Values.secrets }}
         - name: secret-{{ $index }}

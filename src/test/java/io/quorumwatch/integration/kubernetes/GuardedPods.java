@@ -92,7 +92,7 @@ final class GuardedPods implements AutoCloseable {
                 KubeTools.CHART,
                 "--kube-version=1.34.0",
                 KubeTools.example("etcd-statefulset"),
-                "--set=image.repository=none,guard.enabled=true,guard.token=" + TOKEN);
+                "--set=image.repository=none,fleet.enabled=false,guard.enabled=true,guard.token=" + TOKEN);
         String bundle = Base64.getEncoder().encodeToString(Files.readAllBytes(TLS.resolve("agent.pem")));
         String objects = KubeTools.parse(manifests).stream()
                 .filter(JsonNode::isObject)

@@ -408,6 +408,16 @@ class HelmChartIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"guard.mode=enforce, 3", "guard.mode=warn, 1", "fleet.enabled=false, 1"})
+    void aGuardThatEnforcesGetsAFleetByDefault(String value, int agents) {
+        String manifests =
+                tools.template("single", KubeTools.example("etcd-statefulset"), "--set=guard.enabled=true," + value);
+
+        assertThat(KubeTools.find(manifests, "StatefulSet").at("/spec/replicas").asInt())
+                .isEqualTo(agents);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             guard.mode=enforce    | 7,kv | a,b
             guard.clusters={kv}   | kv   | a
@@ -438,9 +448,9 @@ class HelmChartIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             guard.mode=enforce                           | 1 | a drain or an operator's rollout is still released
-            guard.failurePolicy=Ignore                   | 1 | allows everything while its single agent is down
+            guard.failurePolicy=Ignore,fleet.enabled=false | 1 | allows everything while its single agent is down
             guard.failurePolicy=Ignore,fleet.enabled=true | 1 | any request that no agent answers is allowed
-            guard.failurePolicy=Fail                     | 1 | a single agent is down during each upgrade
+            guard.failurePolicy=Fail,fleet.enabled=false | 1 | a single agent is down during each upgrade
             guard.failurePolicy=Fail,fleet.enabled=true   | 0 | kubectl delete validatingwebhookconfiguration qw-quorumwatch-ops
             guard.mode=warn                              | 0 | port-forward
             """)
