@@ -1,18 +1,17 @@
 package io.quorumwatch.cli;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.cli.RestartRequests.Member;
+import io.quorumwatch.cli.RestartRequests.Outcome;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.check.ReadableNames;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
-import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.cli.console.OutputFormat;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.internal.JsonStreams;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -24,34 +23,39 @@ import picocli.CommandLine.Parameters;
 
 /** {@code safe-to-restart}: the restart advice of a running agent as an exit code, for rolling-restart scripts. */
 @Command(
-        description = "Check whether a member can be restarted without interrupting its cluster.",
+        description = "Check whether a member, or a host, can be restarted without interrupting a cluster.",
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:The restart is safe, and reserved if --reserve is given",
             "1:The restart is not safe, or another holder has the reservation to release",
-            "2:Invalid arguments or token, or unknown cluster or member",
-            "3:The agent is unreachable, gave no advice or could not reserve"
+            "2:Invalid arguments or token, unknown cluster or member, or a host without a watched member",
+            "3:The agent is unreachable, gave no advice or could not reserve, or a member's host is unknown"
         })
 final class SafeToRestartCommand implements Callable<Integer> {
-
-    private static final int NO_ADVICE = 3;
-
-    private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
     private final Console console;
     private final Duration retryInterval;
 
-    @Parameters(index = "0", paramLabel = "CLUSTER", description = "The cluster's configured name")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "CLUSTER", description = "The cluster's configured name")
     private String cluster = "";
 
     @Parameters(
             index = "1",
+            arity = "0..1",
             paramLabel = "MEMBER",
             description = "The member's configured name; for k3s and RKE2, also the name of its node")
     private String member = "";
 
+    @Option(
+            names = "--host",
+            paramLabel = "HOST",
+            description =
+                    "Ask for every watched member on this host instead. Repeat it for a host with several names or addresses")
+    private List<String> hosts = new ArrayList<>();
+
     private boolean memberResolved;
+    private boolean waitIsFutile;
 
     @Option(
             names = "--wait",
@@ -95,10 +99,6 @@ final class SafeToRestartCommand implements Callable<Integer> {
     @Mixin
     private OutputFormat format = new OutputFormat();
 
-    /** The outcome of one request; {@code advice} is null if there was none. */
-    private record Attempt(
-            int exitCode, String text, @Nullable JsonNode advice) {}
-
     SafeToRestartCommand(Console console) {
         this(console, Duration.ofSeconds(2));
     }
@@ -114,82 +114,63 @@ final class SafeToRestartCommand implements Callable<Integer> {
         if (limit == null) {
             throw CommandFailure.usage("--wait: found '" + wait + "', expected a duration such as 30s or 5m");
         }
+        if (hosts.isEmpty()
+                ? member.isEmpty()
+                : (!cluster.isEmpty() || hosts.stream().anyMatch(String::isBlank))) {
+            throw CommandFailure.usage("give either CLUSTER and MEMBER, or --host HOST");
+        }
         if (release && (reserve != null || !limit.isZero())) {
             throw CommandFailure.usage("--release cannot be combined with --reserve or --wait");
         }
         if ((silence && reserve == null) || (force && !release)) {
             throw CommandFailure.usage("--silence needs --reserve, and --force needs --release");
         }
+        RestartRequests requests = new RestartRequests(agent, token, holder);
         long startNanos = System.nanoTime();
         String reported = "";
         while (true) {
-            Attempt attempt = request();
+            Outcome outcome = Outcome.of(() -> hosts.isEmpty() ? askForMember(requests) : askForHost(requests));
             Duration left = limit.minusNanos(System.nanoTime() - startNanos);
-            if (attempt.exitCode() == ExitCode.OK || left.isNegative()) {
-                return report(attempt);
+            if (outcome.isOk() || waitIsFutile || left.isNegative()) {
+                return report(outcome);
             }
-            if (!attempt.text().equals(reported)) {
-                reported = attempt.text();
-                console.err().println("Waiting: " + reported);
+            if (!outcome.text().equals(reported)) {
+                reported = outcome.text();
+                ("Waiting: " + reported).lines().forEach(console.err()::println);
                 console.err().flush();
             }
             Thread.sleep(Math.min(left.toMillis(), retryInterval.toMillis()));
         }
     }
 
-    private int report(Attempt attempt) {
-        if (attempt.advice() == null) {
-            return new Complaints(console).say(attempt.text(), attempt.exitCode());
+    private int report(Outcome outcome) {
+        if (outcome.json() == null) {
+            return new Complaints(console).say(outcome.text(), outcome.exitCode());
         }
-        console.out().println(format.isJson() ? attempt.advice().toString() : attempt.text());
-        return attempt.exitCode();
+        (format.isJson() ? outcome.json().toString() : outcome.text()).lines().forEach(console.out()::println);
+        return outcome.exitCode();
     }
 
-    private Attempt release() {
-        AgentAddress.Reply reply = write("DELETE", null);
-        JsonNode body = reply.body();
-        if (!body.has("released")) {
-            return new Attempt(reply.status() == 409 ? ExitCode.FAILED : NO_ADVICE, reply.error(), null);
+    private Outcome askForMember(RestartRequests requests) {
+        resolveMember();
+        Member target = new Member(cluster, member);
+        if (release) {
+            return requests.release(target, force);
         }
-        String text = body.path("released").asBoolean()
-                ? "Released the reservation of " + member + "."
-                : member + " has no reservation.";
-        return new Attempt(
-                ExitCode.OK,
-                text
-                        + (body.path("unconfirmed_agents").asInt() > 0
-                                ? " Some agents will receive this after reconnecting."
-                                : ""),
-                body);
+        return reserve == null ? requests.check(target) : requests.reserve(target, reserve, silence);
     }
 
-    private AgentAddress.Reply write(String method, @Nullable JsonNode body) {
-        String path = clusterPath() + "/reservations/" + AgentAddress.encode(member)
-                + (release && !force ? "?holder=" + AgentAddress.encode(holder) : "");
-        AgentAddress.Reply reply = agent.write(method, path, body, token.read(), WRITE_TIMEOUT);
-        if (reply.status() / 100 == 4 && !(release && reply.status() == 409)) {
-            // Waiting does not help with any of these.
-            boolean denied = reply.status() == 401 || reply.status() == 403;
-            throw CommandFailure.usage(cluster + " " + member + ": " + reply.error()
-                    + (denied ? ". Reservations need the write token" : ""));
+    private Outcome askForHost(RestartRequests requests) {
+        HostRestart host = new HostRestart(hosts.get(0), HostMembers.find(agent, hosts), requests);
+        if (release) {
+            return host.release(force);
         }
-        return reply;
-    }
-
-    private String clusterPath() {
-        return "/api/v1/clusters/" + AgentAddress.encode(cluster);
-    }
-
-    private Attempt request() {
-        try {
-            resolveMember();
-            return release ? release() : check();
-        } catch (CommandFailure failure) {
-            if (failure.exitCode() == ExitCode.USAGE) {
-                throw failure;
-            }
-            return new Attempt(NO_ADVICE, String.valueOf(failure.getMessage()), null);
+        Outcome conflict = host.conflict();
+        if (conflict != null) {
+            waitIsFutile = true;
+            return conflict;
         }
+        return reserve == null ? host.check() : host.reserve(reserve, silence);
     }
 
     /** Replaces a node's name with that of its member, if no member has that name and exactly one is named after it. */
@@ -197,7 +178,8 @@ final class SafeToRestartCommand implements Callable<Integer> {
         if (memberResolved) {
             return;
         }
-        List<String> names = JsonStreams.values(agent.get(clusterPath()).body().path("members"))
+        List<String> names = JsonStreams.values(
+                        agent.get(RestartRequests.clusterPath(cluster)).body().path("members"))
                 .map(each -> each.path("name").asText())
                 .toList();
         List<String> ofNode = names.stream()
@@ -207,41 +189,5 @@ final class SafeToRestartCommand implements Callable<Integer> {
             member = ofNode.get(0);
         }
         memberResolved = !names.isEmpty();
-    }
-
-    private Attempt check() {
-        ObjectNode claim =
-                JsonNodeFactory.instance.objectNode().put("for", reserve).put("holder", holder);
-        AgentAddress.Reply reply = reserve == null
-                ? agent.get(clusterPath() + "/safe-to-restart?member=" + AgentAddress.encode(member))
-                : write("POST", silence ? claim.put("silence", true) : claim);
-        JsonNode body = reply.body();
-        if (reply.status() == 400 || reply.status() == 404) {
-            throw CommandFailure.usage(
-                    cluster + " " + member + ": " + body.path("error").asText("not found") + "; "
-                            + body.path("remedy").asText("check the names and --url"));
-        }
-        if (reply.status() == 503 && body.has("remedy")) {
-            return new Attempt(NO_ADVICE, reply.error(), null);
-        }
-        boolean safe = body.path("safe").booleanValue();
-        // Only 201 confirms a reservation.
-        if (reply.status() != (safe && reserve != null ? 201 : 200)
-                || !body.path("safe").isBoolean()) {
-            return new Attempt(NO_ADVICE, "the response has no restart advice (HTTP " + reply.status() + ")", null);
-        }
-        JsonNode held = body.path("reservation");
-        String text = member + (safe ? " is safe" : " is NOT safe") + " to restart ("
-                + body.path("reason").asText() + "). " + body.path("message").asText()
-                + (safe
-                                && body.path("leads").asBoolean()
-                                && !body.path("reason").asText().equals("already-failing")
-                        ? " It is the leader, so writes pause for an election."
-                        : "")
-                + (safe && held.path("member").asText().equals(member)
-                        ? " Reserved by " + held.path("holder").asText() + " until "
-                                + held.path("until").asText() + "."
-                        : "");
-        return new Attempt(safe ? ExitCode.OK : ExitCode.FAILED, text.strip(), body);
     }
 }

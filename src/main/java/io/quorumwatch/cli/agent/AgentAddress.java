@@ -16,6 +16,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -85,6 +86,11 @@ public final class AgentAddress {
             throw loginFailure(base);
         }
         return reply(base, path, answer);
+    }
+
+    /** The host in the agent's URL. */
+    public String host() {
+        return Objects.requireNonNull(URI.create(base().shown).getHost());
     }
 
     /** Whether the URL has a username and password. */
