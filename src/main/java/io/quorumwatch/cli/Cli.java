@@ -58,7 +58,15 @@ public record Cli(Console console, Map<String, Supplier<Callable<Integer>>> comm
 
         return named == null
                 ? CommandTree.of(console, commands).execute(withoutArgumentsOfNothing(arguments))
-                : CommandTree.of(console, Map.of(arguments[0], named)).execute(arguments);
+                : CommandTree.of(console, Map.of(arguments[0], named))
+                        .setUnmatchedOptionsArePositionalParams(hasNameWithDash(arguments))
+                        .execute(arguments);
+    }
+
+    /** The name of a cluster or member may begin with a dash, and the commands that messages print must work with it. */
+    private static boolean hasNameWithDash(String[] arguments) {
+        return Set.of("explain", "status", "recover", "safe-to-restart").contains(arguments[0])
+                && Stream.of(arguments).anyMatch(argument -> argument.matches("-[^-].+"));
     }
 
     /** What stands behind a word that is no command belongs to nothing: that the word is none is all there is to say. */

@@ -52,6 +52,15 @@ class SafeToRestartCommandTest {
     }
 
     @Test
+    void aNameMayBeginWithADash() {
+        agent.says("/api/v1/clusters/-kv/safe-to-restart", 200, SAFE);
+
+        assertThat(cli.run("safe-to-restart", "-kv", "-m3", "--url", agent.url())
+                        .out())
+                .startsWith("-m3 is safe");
+    }
+
+    @Test
     void exitsOneIfStillUnsafeAfterWaiting() {
         agent.says(PATH, 200, UNSAFE);
         Ended ended = run("--wait=50ms");
