@@ -1,5 +1,6 @@
 {{- if .Values.prometheusRule.enabled }}
-{{- $rules := .Values.prometheusRule.rules | default (.Files.Get "files/rules.yaml") | fromYaml }}
+{{- $file := .Values.prometheusRule.compact | default false | ternary "files/compact-rules.yaml" "files/rules.yaml" }}
+{{- $rules := .Values.prometheusRule.rules | default (.Files.Get $file) | fromYaml }}
 {{- if not $rules.groups }}{{ fail "prometheusRule.rules must be the output of quorumwatch generate rules" }}{{ end }}
 {{- if not .Values.prometheusRule.rules }}
 {{- include "quorumwatch.dropUnusedRules" (dict "root" . "group" (first $rules.groups)) }}

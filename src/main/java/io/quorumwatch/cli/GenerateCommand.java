@@ -87,6 +87,20 @@ final class GenerateCommand extends CommandGroup {
         private @Nullable String url;
     }
 
+    /** Selects the set of alerting rules; a mixin, because the tests must expect the same. */
+    static final class Compact {
+
+        @Option(
+                names = "--compact",
+                description =
+                        "One rule for all conditions but the outage, for an agent that notifies Alertmanager itself")
+        private boolean compact;
+
+        private Scope apply(Scope scope) {
+            return compact ? scope.compact() : scope;
+        }
+    }
+
     /** Selects the clusters to generate for. */
     static final class Source {
 
@@ -114,8 +128,9 @@ final class GenerateCommand extends CommandGroup {
     }
 
     @Command(description = "Prometheus alerting rules: one per condition, plus alerts on the agent itself.")
-    int rules(@Mixin Source source, @Mixin Destination to, @Mixin Runbook runbook) throws InvalidConfigException {
-        return to.writeDocument(AlertRules.yaml(source.scope(console), runbook.url), console);
+    int rules(@Mixin Source source, @Mixin Destination to, @Mixin Runbook runbook, @Mixin Compact compact)
+            throws InvalidConfigException {
+        return to.writeDocument(AlertRules.yaml(compact.apply(source.scope(console)), runbook.url), console);
     }
 
     @Command(description = "Unit tests for the alerting rules; run them with promtool test rules.")
@@ -123,6 +138,7 @@ final class GenerateCommand extends CommandGroup {
             @Mixin Source source,
             @Mixin Destination to,
             @Mixin Runbook runbook,
+            @Mixin Compact compact,
             @Option(
                             names = "--rules",
                             paramLabel = "FILE",
@@ -130,7 +146,7 @@ final class GenerateCommand extends CommandGroup {
                             description = "Rules file, relative to the test file; default: quorumwatch-rules.yaml")
                     String rules)
             throws InvalidConfigException {
-        return to.writeDocument(AlertTests.yaml(source.scope(console), runbook.url, rules), console);
+        return to.writeDocument(AlertTests.yaml(compact.apply(source.scope(console)), runbook.url, rules), console);
     }
 
     @Command(description = "Alertmanager inhibition rules that suppress duplicate notifications.")

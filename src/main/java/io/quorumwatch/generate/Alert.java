@@ -38,7 +38,11 @@ record Alert(
     /** One for each condition, then those about what no condition can tell: that nobody judges. */
     static List<Alert> all(Scope scope) {
         List<Alert> alerts = new ArrayList<>();
-        ConditionAlert.all(scope).forEach(each -> alerts.addAll(each.rules(scope.warningHold())));
+        if (scope.isCompact()) {
+            alerts.addAll(CompactAlerts.rules(scope));
+        } else {
+            ConditionAlert.all(scope).forEach(each -> alerts.addAll(each.alert().splitAtWarnings(scope.warningHold())));
+        }
         alerts.addAll(unwatched());
         return alerts;
     }
@@ -128,6 +132,21 @@ record Alert(
         return labels;
     }
 
+    /** The rule of a condition itself or, if warnings must wait, one for them and one for the other severities. */
+    List<Alert> splitAtWarnings(Duration warningHold) {
+        if (warningHold.isZero()) {
+            return List.of(this);
+        }
+        SortedMap<String, String> warning = new TreeMap<>(labels);
+        warning.put("severity", Severity.WARNING.word());
+        return List.of(selecting("!=", Duration.ZERO, labels), selecting("=", warningHold, warning));
+    }
+
+    private Alert selecting(String comparison, Duration pending, SortedMap<String, String> own) {
+        String selector = expression.replaceFirst("}$", ", severity" + comparison + "\"warning\"}");
+        return new Alert(key, selector, pending, own, summary, description);
+    }
+
     /** As Prometheus' users expect an alert to be called: {@code QuorumwatchLeaderAbsent}. */
     String name() {
         StringBuilder name = new StringBuilder("Quorumwatch");
@@ -143,7 +162,9 @@ record Alert(
         annotations.put("summary", summary);
         annotations.put("description", description);
         if (runbook != null) {
-            annotations.put("runbook_url", runbook + "#" + key);
+            annotations.put(
+                    "runbook_url",
+                    runbook + "#" + (key.equals(CompactAlerts.KEY) ? CompactAlerts.CONDITION_LABEL : key));
         }
         return annotations;
     }

@@ -31,7 +31,10 @@ public final class AlertRules {
         }
         Alert.all(scope).forEach(alert -> rules.add(alert.rule(runbook, scope.labels())));
         return YamlFile.of(
-                COMMENT,
+                scope.isCompact()
+                        ? COMMENT.replace(
+                                "rules\": one alert per condition", "rules --compact\": one alert for most conditions")
+                        : COMMENT,
                 new Fields()
                         .and(
                                 "groups",

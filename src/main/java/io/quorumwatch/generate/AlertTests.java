@@ -51,7 +51,9 @@ public final class AlertTests {
      */
     public static String yaml(Scope scope, @Nullable String runbook, String rules) {
         List<Map<String, Object>> tests = new ArrayList<>();
-        List<ConditionAlert> alerts = ConditionAlert.all(scope);
+        List<ConditionAlert> alerts = ConditionAlert.all(scope).stream()
+                .map(each -> scope.isCompact() ? CompactAlerts.inPlaceOf(each, scope) : each)
+                .toList();
         if (!scope.warningHold().isZero()) {
             tests.add(test(
                     List.of(waitsAsAWarning(alerts.get(0).withSeverity(Severity.WARNING), scope.warningHold())),
@@ -128,7 +130,7 @@ public final class AlertTests {
         Map<String, String> series = new TreeMap<>(Map.of(firing(condition, condition.cluster(), AGENT), "1 stale"));
         for (String member : MEMBERS) {
             series.put(
-                    SUBJECT + "{condition=\"" + condition.alert().key() + "\", " + AGENT + ", subject=\"" + member
+                    SUBJECT + "{condition=\"" + condition.condition() + "\", " + AGENT + ", subject=\"" + member
                             + "\", watched=\"" + condition.cluster() + "\"}",
                     "1 stale");
         }
@@ -154,8 +156,7 @@ public final class AlertTests {
     }
 
     private static Course isNoAlertWhileItIsDeclaredWork(ConditionAlert condition) {
-        String planned =
-                "quorumwatch_condition_planned{condition=\"" + condition.alert().key() + "\", " + AGENT;
+        String planned = "quorumwatch_condition_planned{condition=\"" + condition.condition() + "\", " + AGENT;
         return course(
                 condition,
                 "maintenance silences an alert until the window ends, across agent restarts",
@@ -172,7 +173,7 @@ public final class AlertTests {
             ConditionAlert condition, String name, Map<String, String> series, List<String> quiet, List<String> fires) {
         Map<String, String> labels = Map.of(
                 "condition",
-                condition.alert().key(),
+                condition.condition(),
                 "job",
                 "quorumwatch",
                 "severity",
@@ -183,7 +184,7 @@ public final class AlertTests {
     }
 
     private static String firing(ConditionAlert condition, String watched, String agent) {
-        return "quorumwatch_condition_firing{condition=\"" + condition.alert().key() + "\", " + agent + ", severity=\""
+        return "quorumwatch_condition_firing{condition=\"" + condition.condition() + "\", " + agent + ", severity=\""
                 + condition.severity().word() + "\", watched=\"" + watched + "\"}";
     }
 

@@ -11,7 +11,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ import java.util.stream.Stream;
  * @param cluster a cluster that the rule matches, for the generated tests
  * @param severity the highest severity of the condition
  */
-record ConditionAlert(Alert alert, String cluster, Severity severity) {
+record ConditionAlert(Alert alert, String condition, String cluster, Severity severity) {
 
     /** Writes literal opening braces in a Prometheus template. */
     static final String LITERAL_BRACES = "{{ \"{{\" }}";
@@ -35,7 +34,7 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
             + "{job=%q, watched=%q, condition=%q})\" $labels.job $labels.watched $labels.condition | query | sortByLabel \"subject\" }}"
             + " ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}";
 
-    private static final String CLUSTER_LABEL = "{{ $labels.watched }}";
+    static final String CLUSTER_LABEL = "{{ $labels.watched }}";
 
     private record Text(String summary, String description, Audience audience, Severity severity) {}
 
@@ -52,23 +51,8 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
         return alerts;
     }
 
-    /** The rule itself or, if warnings must wait, one for them and one for the other severities. */
-    List<Alert> rules(Duration warningHold) {
-        if (warningHold.isZero()) {
-            return List.of(alert);
-        }
-        SortedMap<String, String> warning = new TreeMap<>(alert.labels());
-        warning.put("severity", Severity.WARNING.word());
-        return List.of(selecting("!=", Duration.ZERO, alert.labels()), selecting("=", warningHold, warning));
-    }
-
-    private Alert selecting(String comparison, Duration hold, SortedMap<String, String> labels) {
-        String expression = alert.expression().replaceFirst("}$", ", severity" + comparison + "\"warning\"}");
-        return new Alert(alert.key(), expression, hold, labels, alert.summary(), alert.description());
-    }
-
     ConditionAlert withSeverity(Severity other) {
-        return new ConditionAlert(alert, cluster, other);
+        return new ConditionAlert(alert, condition, cluster, other);
     }
 
     /** The most common variant matches by exclusion, so that clusters added later still alert. */
@@ -144,7 +128,7 @@ record ConditionAlert(Alert alert, String cluster, Severity severity) {
                 labels,
                 CLUSTER_LABEL + ": " + template(text.summary()) + SUBJECTS,
                 template(text.description()));
-        return new ConditionAlert(alert, cluster, text.severity());
+        return new ConditionAlert(alert, key, cluster, text.severity());
     }
 
     private static String matcher(String operator, List<String> clusters) {

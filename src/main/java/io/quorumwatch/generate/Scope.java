@@ -11,6 +11,7 @@ import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.profile.definition.Profile;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,6 +35,7 @@ public final class Scope {
     private final List<RuleSet> ruleSets;
     private final List<Profile> profiles;
     private final @Nullable AgentConfig config;
+    private final boolean compact;
 
     private Scope(List<RuleSet> ofClusters, Stream<Profile> used, @Nullable AgentConfig config) {
         RuleSet agent = new RuleSet(List.of(ClusterConfig.AGENT), WatchPlan.ofAgent());
@@ -42,6 +44,29 @@ public final class Scope {
         used.forEach(profile -> byName.putIfAbsent(profile.name(), profile));
         this.profiles = List.copyOf(byName.values());
         this.config = config;
+        compact = false;
+    }
+
+    private Scope(Scope full) {
+        ruleSets = full.ruleSets;
+        profiles = full.profiles;
+        config = full.config;
+        compact = true;
+    }
+
+    /** Returns this scope with {@linkplain CompactAlerts one alerting rule} for most conditions. */
+    public Scope compact() {
+        return new Scope(this);
+    }
+
+    boolean isCompact() {
+        return compact;
+    }
+
+    /** Returns {@code http.external-url} without a final slash; empty if there is none. */
+    String externalUrl() {
+        URI url = config == null ? null : config.http().externalUrl();
+        return url == null ? "" : url.toString().replaceAll("/+$", "");
     }
 
     /** Covers one example cluster per built-in profile. */

@@ -61,7 +61,10 @@ class GeneratedFilesIT {
                 .toAbsolutePath()
                 .toString();
         for (List<String> more : List.of(
-                List.<String>of(), List.of("--config", config, "--runbook-url", "https://wiki.example/quorum"))) {
+                List.<String>of(),
+                List.of("--config", config, "--runbook-url", "https://wiki.example/quorum"),
+                List.of("--compact"),
+                List.of("--compact", "--config", config, "--runbook-url", "https://wiki.example/quorum"))) {
             Path rules = generate("rules", "quorumwatch-rules.yaml", more.toArray(String[]::new));
             Path tests = generate("tests", "tests.yaml", more.toArray(String[]::new));
             assertThat(succeeds("promtool", "check", "rules", rules.toString()))

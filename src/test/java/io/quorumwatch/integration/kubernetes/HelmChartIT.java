@@ -153,6 +153,15 @@ class HelmChartIT {
                 .doesNotContain("QuorumwatchRoundStall");
     }
 
+    @Test
+    void offersTheCompactRules() {
+        String manifests = tools.template("single", "--set=prometheusRule.enabled=true,prometheusRule.compact=true");
+
+        assertThat(KubeTools.find(manifests, "PrometheusRule").findValuesAsText("alert"))
+                .contains("QuorumwatchConditionFiring", "QuorumwatchClusterNotReady", "QuorumwatchAgentAbsent")
+                .hasSize(10);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"severity-labels.page=critical", "severity_labels.warning=3"})
     void mapsTheSeveritiesOfItsRulesAsTheAgentDoes(String value) throws Exception {

@@ -28,6 +28,9 @@ class ShippedFilesTest {
     @Test
     void theChartContainsTheGeneratedRules() throws IOException {
         assertCurrent(RULES, AlertRules.yaml(Scope.builtIn(), null));
+        assertCurrent(
+                RULES.resolveSibling("compact-rules.yaml"),
+                AlertRules.yaml(Scope.builtIn().compact(), null));
     }
 
     @Test
