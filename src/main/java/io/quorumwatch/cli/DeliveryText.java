@@ -27,6 +27,11 @@ final class DeliveryText {
     static List<String> sections(JsonNode json, boolean settled) {
         JsonNode escaped = TerminalText.escape(json);
         List<String> lines = new ArrayList<>(messages(escaped, settled));
+        if (escaped.hasNonNull("caused_by")) {
+            lines.add("");
+            lines.add("This page is folded: the outage of "
+                    + escaped.path("caused_by").asText() + " explains it, and has paged already.");
+        }
         lines.addAll(waiting(escaped));
         if (escaped.hasNonNull("notifier")) {
             lines.add("");

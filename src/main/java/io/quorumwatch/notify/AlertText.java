@@ -90,6 +90,8 @@ public final class AlertText {
         if (!dataRisk(alert).isEmpty()) {
             labels.put("data_risk", dataRisk(alert));
         }
+        // A user's label of this name would keep every page from the pager.
+        labels.compute("caused_by", (name, own) -> alert.reasons().causedBy());
         if (alert.episodeLabel()) {
             labels.put("alert_episode", episode(alert));
         }

@@ -31,10 +31,12 @@ public final class DataRisks {
     /**
      * Returns the risks that the page of the incident's outage stands for.
      *
-     * @param open the outage alert that is open so far
+     * @param open the outage alert that is open so far. A folded one has woken nobody
      */
     static Set<String> ofOutagePage(Incident incident, @Nullable Alert open, ConditionLookup lookup) {
-        if (open == null || !Objects.equals(alertStart(open.content()), alertStart(incident))) {
+        if (open == null
+                || open.reasons().causedBy() != null
+                || !Objects.equals(alertStart(open.content()), alertStart(incident))) {
             return paging(incident, lookup);
         }
         // An earlier release or another agent has left only the alert's content.

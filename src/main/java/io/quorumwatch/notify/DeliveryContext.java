@@ -32,6 +32,8 @@ public final class DeliveryContext {
     /** By fingerprint. A replaced routing key is still needed to resolve the alerts that it opened. */
     private final Map<String, Destination> destinations = new HashMap<>();
 
+    private final Map<String, StoreOutage> storeOutages = new HashMap<>();
+
     private IncidentActivity activity = new IncidentActivity();
     private Consumer<MessageEvent> messages = event -> {};
     private Map<Receiver, String> names = Map.of();
@@ -127,6 +129,11 @@ public final class DeliveryContext {
 
     public String agentName() {
         return agentName;
+    }
+
+    /** The latest outage of each store, which the dispatcher keeps up to date. */
+    Map<String, StoreOutage> storeOutages() {
+        return storeOutages;
     }
 
     OutageIdentities identities() {

@@ -37,6 +37,16 @@ public interface DeliveryProtocol {
         return false;
     }
 
+    /** Whether the page of a store {@linkplain FoldRule stands for those of its dependents} at this receiver. */
+    default boolean foldsPages() {
+        return false;
+    }
+
+    /** Returns what the receiver gets of a page for which that of this store stands, or null for nothing. */
+    default @Nullable Alert folded(Alert page, String store) {
+        return null;
+    }
+
     /** Returns the next state of a firing alert as this receiver needs it. The delivery is null if the alert is new. */
     default Alert prepare(@Nullable Delivery delivery, Alert next) {
         return next;

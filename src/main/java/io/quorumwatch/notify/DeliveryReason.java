@@ -30,6 +30,9 @@ public enum DeliveryReason implements Reason {
     RECOVERING(Use.HOLDS, "The fault seems to be over, so the message waits in case it returns."),
     UNCONFIRMED(Use.HOLDS, "The agent's own network may have failed, so the message waits for new evidence."),
     REEVALUATION(Use.HOLDS, "After a restart or a long pause of the agent, the alert waits for a new evaluation."),
+    FOLDED(
+            Use.HOLDS,
+            "The outage of the cluster's store explains the page, and the receiver has accepted the store's page."),
     LATE_PAGE(Use.HOLDS, "The page arrived late, so it stays open for a minute before it is resolved."),
     RETRY(Use.HOLDS, "The receiver is failing, and the agent keeps trying.");
 

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -138,6 +139,9 @@ final class Dispatcher {
                 .flatMap(cluster -> Stream.ofNullable(cluster.open()))
                 .toList();
         incidents.forEach(incident -> restored.add(incident.id()));
+        Stream.concat(journal.resolved().stream(), incidents.stream())
+                .sorted(Comparator.comparing(Incident::at))
+                .forEach(this::noteOutage);
         incomplete = stored.incomplete();
         if (incomplete) {
             incidents.stream()
@@ -179,6 +183,11 @@ final class Dispatcher {
         Map<String, WatchPlan> before = plans;
         plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
         dependents = Stores.dependents(watched);
+        shared.storeOutages().keySet().retainAll(dependents.keySet());
+        open.all().stream()
+                .map(Change::incident)
+                .filter(each -> dependents.containsKey(each.watched()))
+                .forEach(this::noteOutage);
         receivers.useCoverage(new Coverage(plans.values(), labels));
         agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         if (watchingSinceNanos == null) {
@@ -202,8 +211,15 @@ final class Dispatcher {
         long heldUntilNanos = restored.remove(incident.id()) ? afterReevaluation() : 0;
         if (change != null) {
             absences.update(change.incident(), plans.get(change.incident().watched()), now());
+            if (dependents.containsKey(change.incident().watched())) {
+                noteOutage(change.incident());
+            }
             apply(change, heldUntilNanos);
         }
+    }
+
+    private void noteOutage(Incident incident) {
+        shared.storeOutages().compute(incident.watched(), (store, before) -> StoreOutage.next(before, incident));
     }
 
     void update(WaitResults waits) {
@@ -236,7 +252,12 @@ final class Dispatcher {
             unconfirmed.entrySet().removeIf(each -> confirm(each.getKey(), each.getValue(), watching));
             unrecorded.removeIf(this::reconcileUnrecorded);
             unrecordedPages.removeIf(this::resolveUnrecordedKeys);
+            // The journal may have an outage that the fleet has ended since.
+            shared.storeOutages()
+                    .entrySet()
+                    .removeIf(each -> each.getValue().overSince() == null && open.of(each.getKey()) == null);
         }
+        receivers.forEach((receiver, sender) -> sender.reconciler().folds().review());
         receivers.forEach((receiver, sender) -> {
             sender.protocol().tick();
             sender.wake();
@@ -264,7 +285,9 @@ final class Dispatcher {
         boolean handled = own || shared.gate().handles(incident.watched());
         ClusterContext context = context(change.alias(), incident.watched());
         receivers.forEach((receiver, sender) -> {
-            if (handled || !sender.table().of(change.alias()).isEmpty()) {
+            if (handled
+                    || !sender.table().of(change.alias()).isEmpty()
+                    || sender.reconciler().folds().follows(change.alias())) {
                 Incident seen = own ? agent.seenBy(receivers.name(receiver), incident) : incident;
                 context.conditions()
                         .barrier()

@@ -28,6 +28,7 @@ public record PageReasons(
     public static final PageReasons NONE = new PageReasons(Set.of(), List.of(), null);
 
     private static final String TRIGGERED = "KEY:";
+    private static final String CAUSED_BY = "CAUSED_BY:";
 
     static String keyOf(String condition, @Nullable String member) {
         return member == null ? condition : condition + "/" + member;
@@ -95,6 +96,21 @@ public record PageReasons(
                 .filter(each -> Statement.kindOf(each) == Statement.DATA)
                 .map(Statement::subjectOf)
                 .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Returns the store whose page stands for this one at Alertmanager, or null. */
+    public @Nullable String causedBy() {
+        return sent.stream()
+                .filter(each -> each.startsWith(CAUSED_BY))
+                .map(Statement::subjectOf)
+                .findFirst()
+                .orElse(null);
+    }
+
+    public PageReasons withCausedBy(@Nullable String store) {
+        Set<String> others =
+                sent.stream().filter(each -> !each.startsWith(CAUSED_BY)).collect(Collectors.toSet());
+        return new PageReasons(others, keys, key).adding(store == null ? List.of() : List.of(CAUSED_BY + store));
     }
 
     /** Notes that this key must be resolved. */

@@ -82,6 +82,14 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
                 alert.resolved() ? alert.content().at() : alert.firedAt());
     }
 
+    /** Whether some agent has delivered a page of the channel for a change at this time or later, whatever has followed it. */
+    boolean hasPageSince(String cluster, Channel channel, Instant time) {
+        return Stream.of(Severity.values())
+                .filter(Severity::pages)
+                .anyMatch(severity ->
+                        !lastDelivery(cluster, key(channel, severity.word())).isBefore(time));
+    }
+
     /** Shares a time that a protocol keeps for the alert's channel, under a name of its own. */
     public void mark(Alert alert, String name, Instant time) {
         gate.delivered(alert.cluster(), receiver.id() + key(alert.channel(), name), time);

@@ -18,6 +18,7 @@ final class Reconciler {
     private final DeliveryContext shared;
     private final DeliveryProtocol protocol;
     private final UndeliveredPages undelivered;
+    private final FoldedPages folds;
 
     Reconciler(Outbox outbox, DeliveryProtocol protocol) {
         this.protocol = protocol;
@@ -27,6 +28,11 @@ final class Reconciler {
         receipts = outbox.receipts();
         shared = outbox.shared();
         undelivered = new UndeliveredPages(shared::nanos);
+        folds = new FoldedPages(outbox, protocol);
+    }
+
+    FoldedPages folds() {
+        return folds;
     }
 
     /** Makes the cluster's alerts match the latest state of its incident. New ones are not sent before {@code heldUntilNanos}. */
@@ -36,6 +42,7 @@ final class Reconciler {
                 outage != null && channels.contains(Channel.OUTAGE) && !isInOnCallAlert(outage, context.alias());
         Alert openOutage = openAlert(table.get(context.alias(), Channel.OUTAGE.key()));
         AlertRules rules = new AlertRules(receiver, incident, context, outageApart, openOutage);
+        folds.update(rules, () -> update(incident, context, heldUntilNanos));
         for (Channel channel : channels) {
             adoptFromFleet(rules, channel);
             reconcile(rules, channel, heldUntilNanos);
@@ -99,7 +106,8 @@ final class Reconciler {
         Incident incident = rules.incident();
         String slot = slot(channel, incident);
         Delivery delivery = table.get(rules.context().alias(), slot);
-        Alert next = rules.next(channel, openAlert(delivery));
+        Alert wanted = rules.next(channel, openAlert(delivery));
+        Alert next = wanted == null ? null : folds.apply(openAlert(delivery), wanted);
         if (next == null) {
             return;
         }

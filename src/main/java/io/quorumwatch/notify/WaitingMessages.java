@@ -87,6 +87,22 @@ final class WaitingMessages {
                     .update(Stream.concat(held.stream(), uncounted).toList(), shared::notifies);
         });
         shared.activity().showWaiting(shown);
+        shared.activity().showFolded(folded(receivers));
+    }
+
+    /** Returns the store of each cluster whose page is folded at some pager, and wakes a person through none. */
+    private Map<String, String> folded(Receivers receivers) {
+        List<FoldedPages> folds = new ArrayList<>();
+        receivers.forEach((receiver, sender) -> folds.add(sender.reconciler().folds()));
+        Map<String, String> stores = new HashMap<>();
+        for (Change change : open.all()) {
+            folds.stream()
+                    .flatMap(each -> Stream.ofNullable(each.storeOf(change.alias())))
+                    .findFirst()
+                    .filter(store -> folds.stream().noneMatch(each -> each.wakes(change.alias())))
+                    .ifPresent(store -> stores.put(change.incident().watched(), store));
+        }
+        return stores;
     }
 
     private static void add(Map<String, List<WaitingMessage>> shown, String cluster, WaitingMessage message) {
@@ -104,9 +120,11 @@ final class WaitingMessages {
 
     private List<HeldMessage> heldAt(NotificationSender sender) {
         HoldReasons holds = new HoldReasons(sender.outbox(), sender.protocol());
-        return Stream.concat(
+        return Stream.of(
                         open.all().stream().flatMap(change -> inWindow(sender.outbox(), change).stream()),
-                        sender.table().all().stream().flatMap(delivery -> holds.of(delivery).stream()))
+                        sender.table().all().stream().flatMap(delivery -> holds.of(delivery).stream()),
+                        sender.reconciler().folds().withheld())
+                .flatMap(messages -> messages)
                 .filter(each -> !each.cluster().equals(ClusterConfig.AGENT) && shared.notifies(each.cluster()))
                 .toList();
     }

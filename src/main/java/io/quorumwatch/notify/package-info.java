@@ -19,6 +19,8 @@
  *   <li>An open page is repeated: see {@code Repeats} and {@code AlertmanagerProtocol}.
  *   <li>No hold is without a limit. {@code DeliveryHolds} lists them.
  * </ul>
+ *
+ * <p>The page of a store can stand for those of its dependents: see {@code FoldRule}.
  */
 @NullMarked
 package io.quorumwatch.notify;

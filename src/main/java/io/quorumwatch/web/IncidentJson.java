@@ -27,13 +27,14 @@ final class IncidentJson {
 
     private IncidentJson() {}
 
-    static JsonObject full(Incident incident, @Nullable WatchPlan plan, HealthStatus health) {
+    static JsonObject full(
+            Incident incident, @Nullable WatchPlan plan, HealthStatus health, IncidentActivity activity) {
         JsonObject json = new JsonObject(JsonForm.of(incident)).copy();
         IncidentSummary summary = new IncidentSummary(incident, plan);
         json.put("summary", summary.text());
         Message message = message(incident, plan);
         json.put("message", JsonObject.of("title", message.title(), "facts", message.facts(), "step", message.step()));
-        json.mergeIn(urgency(incident, plan, health));
+        json.mergeIn(urgency(incident, plan, health, activity.causedBy(incident)));
         if (!incident.resolved()) {
             putLeading(json, incident, summary.leading());
             json.put("extent", Extent.fingerprint(incident));
@@ -115,7 +116,7 @@ final class IncidentJson {
                 .put("subjects", cause.subjects())
                 .put("proven", cause.proven())
                 .put("next", cause.next())
-                .mergeIn(urgency(incident, plan, health))
+                .mergeIn(urgency(incident, plan, health, activity.causedBy(incident)))
                 .mergeIn(acknowledgement(incident, activity));
         new IncidentSummary(incident, plan)
                 .downSince()
@@ -123,20 +124,25 @@ final class IncidentJson {
         return plan == null ? json : json.put("summary", summary(cause, plan));
     }
 
-    /** The field {@code pages}, and {@code recovering} while that is true. A recovery counts only once the cluster's health agrees. */
-    private static JsonObject urgency(Incident incident, @Nullable WatchPlan plan, HealthStatus health) {
+    /** The field {@code pages}, and {@code recovering} and {@code caused_by} where they apply. A recovery counts only once the cluster's health agrees. */
+    private static JsonObject urgency(
+            Incident incident, @Nullable WatchPlan plan, HealthStatus health, @Nullable String causedBy) {
         boolean recovering = new MessageComposer(new IncidentSummary(incident, plan)).awaitsRecovery();
         boolean over = incident.resolved() || (recovering && health != HealthStatus.NOT_READY);
-        JsonObject json = JsonObject.of("pages", incident.severity().pages() && !over && !isInhibited(incident));
+        JsonObject json =
+                JsonObject.of("pages", incident.severity().pages() && !over && !isInhibited(incident, causedBy));
+        if (causedBy != null) {
+            json.put("caused_by", causedBy);
+        }
         return recovering ? json.put("recovering", true) : json;
     }
 
     /** Whether a maintenance window, or another page that stands for this one, covers every condition that would page. */
-    private static boolean isInhibited(Incident incident) {
+    private static boolean isInhibited(Incident incident, @Nullable String causedBy) {
         List<IncidentCondition> paging = incident.conditions().stream()
                 .filter(each -> each.firing() && each.severity().pages())
                 .toList();
-        return !paging.isEmpty() && paging.stream().allMatch(each -> each.heldBackBy() != null);
+        return causedBy != null || (!paging.isEmpty() && paging.stream().allMatch(each -> each.heldBackBy() != null));
     }
 
     private static Message message(Incident incident, @Nullable WatchPlan plan) {

@@ -71,7 +71,8 @@ final class IncidentRoutes implements RouteSet {
         JsonObject json = IncidentJson.full(
                         incident,
                         directory.plan(incident.watched()),
-                        directory.status(incident.watched(), clock.wall()))
+                        directory.status(incident.watched(), clock.wall()),
+                        sources.incidents().activity())
                 .mergeIn(IncidentJson.activity(incident, sources.incidents().activity()));
         return incident.resolved()
                 ? json

@@ -1049,6 +1049,7 @@ components:
         summary: {type: string}
         next: {type: string}
         pages: {type: boolean, description: "Whether it pages now. False while it is silenced, covered by the page of another incident, or over. HTTP API only."}
+        caused_by: {type: string, description: "The store whose page stands for this one at every pager, while it does. HTTP API only."}
         recovering: {type: boolean, description: "Present and true while the open incident only waits for its recovery period: every member serves, no fault is left and no data was lost."}
         acknowledgement: {$ref: "#/components/schemas/Acknowledgement"}
     Acknowledgement:
@@ -1142,6 +1143,7 @@ components:
               properties: {total: {type: integer}, up: {type: integer}, quorum: {type: integer}}
         summary: {type: string, description: "The impact, the facts and a proven cause in a few sentences, as in notifications. HTTP API and webhooks only."}
         pages: {type: boolean, description: "Whether it pages now. False while it is silenced, covered by the page of another incident, or over. HTTP API only."}
+        caused_by: {type: string, description: "The store whose page stands for this one at every pager, while it does. HTTP API only."}
         recovering: {type: boolean, description: "Present and true while the open incident only waits for its recovery period: every member serves, no fault is left and no data was lost."}
         extent: {type: string, description: "An opaque summary of what is wrong, for a request to acknowledge it. Absent once resolved. HTTP API only."}
         acknowledgement:

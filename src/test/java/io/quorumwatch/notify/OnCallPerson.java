@@ -79,7 +79,8 @@ final class OnCallPerson {
     void tick(Instant now) {
         Set<String> firing = new HashSet<>();
         for (Message alert : alertmanager.open()) {
-            if (alert.severity().pages()) {
+            if (alert.severity().pages()
+                    && !alert.json().getJsonObject("labels").containsKey("caused_by")) {
                 firing.add(alert.key());
                 groups.computeIfAbsent(groupOf(alert), same -> new Group(now.plus(GROUP_WAIT)))
                         .alerts

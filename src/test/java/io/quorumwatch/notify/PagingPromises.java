@@ -158,6 +158,33 @@ final class PagingPromises {
         }
     }
 
+    /** Each working pager has woken the person for the cluster's outage, and has that page open. */
+    void checkWoken(String cluster, Instant since) {
+        for (ModelReceiver pager : world.working()) {
+            if (wakesThePerson(pager)) {
+                check(wakeUps(pager, cluster, since).stream().anyMatch(Page::outage), cluster, pager + " woke nobody");
+                check(
+                        pages(pager, cluster)
+                                .anyMatch(each -> isOutage(each) && !each.key().contains("caused_by")),
+                        cluster,
+                        "the outage is not open at " + pager);
+            }
+        }
+    }
+
+    /** The page of its store has stood for the cluster's outage at every pager. Chat, mail and Alertmanager still know of it. */
+    void checkFolded(String cluster, Instant since) {
+        for (ModelReceiver receiver : world.working()) {
+            if (wakesThePerson(receiver)) {
+                check(wakeUps(receiver, cluster, since).isEmpty(), cluster, receiver + " woke beside the store's page");
+            }
+            boolean reported = receiver.messages.stream()
+                    .anyMatch(
+                            each -> each.cluster().equals(cluster) && each.at().isAfter(since));
+            check(reported || receiver.kind == Kind.PAGERDUTY, cluster, receiver + " never heard of the outage");
+        }
+    }
+
     /** The person is woken at most this often through the pager. */
     void checkWakeUps(ModelReceiver pager, String cluster, Instant since, int max) {
         int wakeUps = wakeUps(pager, cluster, since).size();

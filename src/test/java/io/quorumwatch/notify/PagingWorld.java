@@ -253,6 +253,23 @@ final class PagingWorld {
         clusters.forEach(each -> faults.add(new Fault(each, FaultKind.LOST_SIGHT, now(), Instant.MAX)));
     }
 
+    /** Reloads the agents, so that these clusters name the store. */
+    void useStore(String store, List<String> dependents) {
+        note(dependents + " depend on " + store);
+        dependents.forEach(each -> simulation.watch(Simulation.dependent(each, store)));
+    }
+
+    /** Ends the outage of one cluster. */
+    void repair(String cluster) {
+        note("repair of " + cluster);
+        down.remove(cluster);
+        faults.replaceAll(each -> each.cluster().equals(cluster)
+                        && each.kind() == FaultKind.OUTAGE
+                        && each.until().equals(Instant.MAX)
+                ? new Fault(cluster, each.kind(), each.from(), now())
+                : each);
+    }
+
     void repair() {
         note("repair");
         agents.forEach(agent -> agent.blind = false);

@@ -45,6 +45,18 @@ class PagingWorldTest {
             Disturbance.PAUSED,
             Disturbance.RESTARTED);
 
+    private static final List<Disturbance> DISTURBANCES_OF_A_STORE = List.of(
+            Disturbance.ONE_CUT_FROM_RECEIVERS,
+            Disturbance.ALL_CUT_FROM_RECEIVERS,
+            Disturbance.ONE_ISOLATED,
+            Disturbance.TRIGGERS_DROPPED,
+            Disturbance.PAUSED,
+            Disturbance.RESTARTED,
+            Disturbance.REPLACED);
+
+    /** Every agent knows by then that its receivers have the store's page, also over slow and failing links. */
+    private static final int STORE_ACCEPTED_SECONDS = 80;
+
     private static final int MAX_DISTURBANCE_SECONDS = 130;
 
     private static final int REPEAT_SECONDS = 300;
@@ -111,6 +123,9 @@ class PagingWorldTest {
             oneAgentMissesTheRepair();
         }
         riskToData(laterDraws.nextBoolean() ? world.clusters : List.of(pick(world.clusters)));
+        if (world.clusters.size() > 1) {
+            storeOutage();
+        }
     }
 
     /** The receivers have a generator of their own, so that a further recipe leaves each seed its history. */
@@ -237,6 +252,66 @@ class PagingWorldTest {
         world.repair();
         world.run(2 * settlingSeconds());
         world.clusters.forEach(promises::checkResolved);
+    }
+
+    /** One cluster is the store of the others. In a fleet, they have different owners. */
+    private void storeOutage() {
+        String store = pick(world.clusters);
+        List<String> dependents =
+                world.clusters.stream().filter(each -> !each.equals(store)).toList();
+        world.useStore(store, dependents);
+        world.person.expireSilences();
+        world.run(settlingSeconds());
+        Disturbance disturbance = random.nextBoolean() ? Disturbance.NONE : pick(DISTURBANCES_OF_A_STORE);
+        disturb(disturbance);
+        Instant since = world.now();
+        world.beginOutage(List.of(store));
+        int delay = pick(List.of(0, random.nextInt(STORE_ACCEPTED_SECONDS), STORE_ACCEPTED_SECONDS, 110, 180));
+        world.run(delay);
+        world.beginOutage(dependents);
+        world.run(settlingSeconds()
+                + MAX_DISTURBANCE_SECONDS
+                + (disturbance == Disturbance.TRIGGERS_DROPPED ? REPEAT_SECONDS : 0));
+        int maxWakeUps = maxWakeUps(disturbance, since);
+        promises.checkLastingOutage(store, since, maxWakeUps);
+
+        boolean folds = disturbance == Disturbance.NONE && delay >= STORE_ACCEPTED_SECONDS && delay < 120;
+        if (folds) {
+            disturb(pick(
+                    world.layout.fleet()
+                            ? List.of(Disturbance.PAUSED, Disturbance.RESTARTED, Disturbance.REPLACED)
+                            : List.of(Disturbance.PAUSED, Disturbance.RESTARTED)));
+            world.run(settlingSeconds());
+            dependents.forEach(each -> promises.checkFolded(each, since));
+        }
+        boolean mustWake = endStoreOutage(store, dependents) || (disturbance == Disturbance.NONE && delay > 120);
+        if (mustWake) {
+            world.run(settlingSeconds());
+            dependents.forEach(each -> promises.checkWoken(each, since));
+        }
+        world.repair();
+        world.run(2 * settlingSeconds());
+        if (folds && !mustWake) {
+            dependents.forEach(each -> promises.checkFolded(each, since));
+        }
+        world.clusters.forEach(promises::checkResolved);
+    }
+
+    /** Returns whether the dependents have a fault of their own by now. */
+    private boolean endStoreOutage(String store, List<String> dependents) {
+        switch (random.nextInt(4)) {
+            case 0 -> world.beginRisk(dependents);
+            case 1 -> {
+                world.repair(store);
+                world.run((int) FoldRule.RETURN_WITHIN.toSeconds());
+            }
+            default -> {
+                world.repair(store);
+                world.run(random.nextInt(100));
+                return false;
+            }
+        }
+        return true;
     }
 
     private void lastingWarning() {

@@ -86,6 +86,12 @@ final class Simulation {
         return PROFILES.profile(config).plan(config);
     }
 
+    /** A Vault cluster on this store. */
+    static WatchPlan dependent(String cluster, String store) {
+        ClusterConfig config = TestClusters.of(cluster, "vault", Map.of("storage", store), "m0", "m1", "m2");
+        return PROFILES.profile(config).plan(config);
+    }
+
     SimulatedAgent agent() {
         return agents.get(0);
     }

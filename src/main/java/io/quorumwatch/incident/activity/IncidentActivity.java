@@ -38,6 +38,7 @@ public final class IncidentActivity {
     private final EventStore failed = new EventStore();
     private final EventStore others = new EventStore();
     private Map<String, List<WaitingMessage>> waiting = Map.of();
+    private Map<String, String> folded = Map.of();
     private long revision;
     private volatile boolean loading;
 
@@ -197,6 +198,16 @@ public final class IncidentActivity {
 
     public synchronized List<WaitingMessage> waiting(String cluster) {
         return List.copyOf(waiting.getOrDefault(cluster, List.of()));
+    }
+
+    /** Replaces the stores whose pages stand for those of other clusters, by cluster. It is neither stored nor shared. */
+    public synchronized void showFolded(Map<String, String> storeByCluster) {
+        folded = storeByCluster;
+    }
+
+    /** Returns the store whose page stands for that of the incident, or null. */
+    public synchronized @Nullable String causedBy(Incident incident) {
+        return incident.resolved() ? null : folded.get(incident.watched());
     }
 
     private void keep(Acknowledgement next) {

@@ -99,6 +99,17 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     }
 
     @Override
+    public boolean foldsPages() {
+        return true;
+    }
+
+    /** The alert keeps its other labels, which inhibit the generated rules. */
+    @Override
+    public Alert folded(Alert page, String store) {
+        return page.withReasons(page.reasons().withCausedBy(store));
+    }
+
+    @Override
     public Alert prepare(@Nullable Delivery delivery, Alert next) {
         return AlertNews.refreshed(
                 delivery,

@@ -18,6 +18,9 @@ record LabelSets(AlertTable table, Receipts receipts) {
     private static final String ENDED_FAULT_START = "ended-fault-start";
     private static final String EPISODE_LABEL = "episode-label";
 
+    /** Followed by the name of the store. */
+    private static final String CAUSED_BY = "caused-by/";
+
     /** Only a new label set gains the episode label. On an open alert, it would make Alertmanager notify again. */
     Alert labelled(@Nullable Delivery delivery, Alert next) {
         boolean open = delivery != null
@@ -57,6 +60,10 @@ record LabelSets(AlertTable table, Receipts receipts) {
         if (faultStart != null) {
             receipts.mark(sent, sent.resolved() ? ENDED_FAULT_START : FAULT_START, faultStart);
         }
+        if (sent.pages() && sent.reasons().causedBy() != null) {
+            receipts.mark(
+                    sent, CAUSED_BY + sent.reasons().causedBy(), sent.content().openedAt());
+        }
         if (sent.episodeLabel()) {
             receipts.mark(sent, EPISODE_LABEL, sent.content().openedAt());
         }
@@ -67,7 +74,14 @@ record LabelSets(AlertTable table, Receipts receipts) {
         Instant openedAt = alert.content().openedAt();
         Instant faultStart = receipts.lastMark(alert, FAULT_START);
         boolean current = faultStart.isAfter(openedAt) && !receipts.hasMark(alert, ENDED_FAULT_START, faultStart);
+        String store = receipts.marksAfter(alert, CAUSED_BY).stream()
+                .filter(each -> alert.pages()
+                        && !receipts.lastMark(alert, CAUSED_BY + each)
+                                .isBefore(openedAt.truncatedTo(ChronoUnit.MILLIS)))
+                .findFirst()
+                .orElse(null);
         return alert.withFaultStart(current ? faultStart : null)
+                .withReasons(alert.reasons().withCausedBy(store))
                 .withEpisodeLabel(
                         !receipts.lastMark(alert, EPISODE_LABEL).isBefore(openedAt.truncatedTo(ChronoUnit.MILLIS)));
     }

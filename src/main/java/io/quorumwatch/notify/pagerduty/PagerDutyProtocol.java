@@ -95,6 +95,11 @@ final class PagerDutyProtocol extends SequentialProtocol {
     }
 
     @Override
+    public boolean foldsPages() {
+        return true;
+    }
+
+    @Override
     public Alert prepare(@Nullable Delivery delivery, Alert next) {
         if (delivery == null || !next.outage()) {
             return next;

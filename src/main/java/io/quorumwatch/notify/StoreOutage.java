@@ -1,0 +1,60 @@
+package io.quorumwatch.notify;
+
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.Severity;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The latest proven outage of a store. It outlives the store's incident, because dependents return later.
+ *
+ * @param severity that of its page
+ * @param planned whether a maintenance window covers it
+ * @param overSince since when the store is no longer proven down; null while it is
+ */
+record StoreOutage(
+        Instant startedAt,
+        Severity severity,
+        boolean planned,
+        @Nullable Instant overSince) {
+
+    /** Returns the store's latest outage after a change of its incident, or null if it has had none. */
+    static @Nullable StoreOutage next(@Nullable StoreOutage before, Incident incident) {
+        Outage outage = incident.outage();
+        if (outage == null || !outage.proven()) {
+            return before == null ? null : before.overAt(incident.at());
+        }
+        StoreOutage same = before != null && before.startedAt.equals(outage.startedAt()) ? before : null;
+        IncidentCondition condition = Outages.conditionOf(incident);
+        StoreOutage known = new StoreOutage(
+                outage.startedAt(),
+                condition == null ? Severity.PAGE : condition.severity(),
+                (condition != null && condition.firing()) ? !condition.unplanned() : (same != null && same.planned),
+                same != null && !isDown(incident, outage) ? same.overSince : null);
+        return isDown(incident, outage)
+                ? known
+                : known.overAt(Stream.of(outage.servingSince(), outage.endedAt(), incident.at())
+                        .filter(Objects::nonNull)
+                        .min(Comparator.naturalOrder())
+                        .orElseThrow());
+    }
+
+    private static boolean isDown(Incident incident, Outage outage) {
+        Impact impact = incident.impact();
+        return !incident.resolved()
+                && outage.open()
+                && impact != null
+                && impact.service() == Impact.Service.NOT_SERVING;
+    }
+
+    /** Returns it as over since this time, unless it already is. */
+    StoreOutage overAt(Instant time) {
+        return overSince != null ? this : new StoreOutage(startedAt, severity, planned, time);
+    }
+}

@@ -1,0 +1,374 @@
+package io.quorumwatch.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.quorumwatch.bus.Durations;
+import io.quorumwatch.bus.HeldBackBy;
+import io.quorumwatch.bus.Impact;
+import io.quorumwatch.bus.Impact.Service;
+import io.quorumwatch.bus.Incident;
+import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.IncidentFact;
+import io.quorumwatch.bus.IncidentState;
+import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.Resolution;
+import io.quorumwatch.bus.Severity;
+import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.testing.TestClusters;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The Patroni cluster {@code db} on the store {@code kv}, with the person whom their pages wake. */
+class FoldedPagesTest {
+
+    private final Simulation world = new Simulation(1, "kv");
+    private final OnCallPerson person = new OnCallPerson(world);
+    private Durations durations = Durations.ZERO;
+
+    FoldedPagesTest() {
+        ClusterConfig db = TestClusters.of("db", "patroni", Map.of("dcs", "kv"), "m0", "m1", "m2");
+        world.watch(Profiles.load().profile(db).plan(db));
+    }
+
+    @Test
+    void theStoresOutageWakesOnceAndEveryOtherReceiverKnowsOfBoth() {
+        bothGoDown();
+
+        assertWoken("kv");
+        assertThat(world.pagerDuty.last().json().encode()).contains("db depends on kv.");
+        assertThat(world.slack.news()).contains("kv page", "db page");
+        assertThat(world.webhook.news()).contains("kv page", "db page");
+        assertThat(alertsOfDb())
+                .singleElement()
+                .asString()
+                .contains("\"caused_by\":\"kv\"", "\"outage\":\"true\"", "\"severity\":\"page\"");
+        assertThat(world.agent().activity.causedBy(open("db"))).isEqualTo("kv");
+        assertThat(world.agent().activity.waiting("db"))
+                .singleElement()
+                .asString()
+                .contains("folded");
+
+        recover("kv");
+        run(100);
+        recover("db");
+        run(600);
+
+        assertWoken("kv");
+        assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv resolved");
+        assertThat(world.alertmanager.open()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-31, false", "-30, true", "120, true", "121, false"})
+    void onlyAFaultThatBeganWithTheStoresOutageIsFolded(int offsetSeconds, boolean folded) {
+        Instant start = now();
+        down("kv", Outage.starting(start, true));
+        run(150);
+        down("db", Outage.starting(start.plusSeconds(offsetSeconds), true));
+        run(60);
+
+        assertWoken(folded ? new String[] {"kv"} : new String[] {"kv", "db"});
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "leader-absent, true",
+        "quorum-lost, true",
+        "no-serving-member, true",
+        "dcs-unreachable, true",
+        "split-brain-risk, false",
+        "leader-multiple, false",
+        "history-lost, false",
+        "certificate-expiring, false",
+        "member-down, false"
+    })
+    void aFurtherPageStaysFoldedOnlyIfTheStoreExplainsIt(String condition, boolean folded) {
+        bothGoDown();
+        run(300);
+        publish("db", outageOf("db"), Service.NOT_SERVING, List.of(), page(condition, now()));
+        run(60);
+
+        assertWoken(folded ? new String[] {"kv"} : new String[] {"kv", "db"});
+    }
+
+    @Test
+    void aPageThatFallsDueAfterTheStoreHasReturnedIsFoldedUnderAnyKey() {
+        Instant start = now();
+        down("kv", Outage.starting(start, true));
+        run(90);
+        recover("kv");
+        run(20);
+        publish("db", null, Service.UNKNOWN, List.of(), page("leader-absent", start));
+        run(20);
+        down("db", Outage.starting(start, true));
+        run(40);
+        recover("db");
+        run(200);
+
+        assertWoken("kv");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"150000, 20, true", "150000, 40, false", "0, 20, false"})
+    void nodesThatHungAndHaveNoLeaderWhenTheStoreReturnsStayFolded(
+            long unseenMillis, int downAfterSeconds, boolean folded) {
+        Instant start = now();
+        down("kv", Outage.starting(start, true));
+        run(160);
+        recover("kv");
+        run(downAfterSeconds);
+        durations = new Durations(0, 0, unseenMillis, 1);
+        publish(
+                "db",
+                Outage.starting(now(), true),
+                Service.NOT_SERVING,
+                List.of(),
+                new IncidentCondition("dcs-unreachable", null, Severity.WARNING, start.plusSeconds(20), false, null));
+        run(60);
+
+        assertWoken(folded ? new String[] {"kv"} : new String[] {"kv", "db"});
+
+        run(60);
+
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aMemberThatStopsWakesAgain() {
+        bothGoDown();
+        publish(
+                "db",
+                outageOf("db"),
+                Service.NOT_SERVING,
+                List.of(IncidentFact.of(IncidentFact.Kind.REFUSING, List.of("m0"))));
+        run(10);
+
+        assertWoken("kv", "db");
+        assertThat(alertsOfDb()).singleElement().asString().doesNotContain("caused_by");
+        assertThat(world.agent().activity.causedBy(open("db"))).isNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClusterThatDoesNotReturnWakesTwoMinutesAfterItsStore(boolean agentRestarts) {
+        bothGoDown();
+        recover("kv");
+        run(60);
+        if (agentRestarts) {
+            world.restart(world.agent());
+        } else {
+            run(58);
+            assertWoken("kv");
+        }
+        run(agentRestarts ? 68 : 10);
+
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aFailureAfterTheClusterHasServedWakesAgain() {
+        bothGoDown();
+        down("db", outageOf("db").withServingSince(now()).withServingSince(null));
+        run(10);
+
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aRestartOfTheAgentKeepsTheFold() {
+        bothGoDown();
+        world.restart(world.agent());
+        run(200);
+
+        assertWoken("kv");
+    }
+
+    @Test
+    void repeatedOutagesSendNoLatePage() {
+        Outage repeated = new Outage(now(), true, true, false, null, null, null);
+        down("kv", repeated);
+        run(20);
+        down("db", repeated);
+        run(60);
+        recover("kv");
+        recover("db");
+        run(600);
+
+        assertWoken("kv");
+    }
+
+    @Test
+    void aPageThatWasSentIsNeverFolded() {
+        Outage outage = Outage.starting(now(), true);
+        down("db", outage);
+        run(10);
+        down("kv", outage);
+        run(30);
+        publish("db", outage, Service.NOT_SERVING, List.of(), page("leader-absent", now()));
+        run(100);
+
+        assertWoken("db", "kv");
+        assertThat(alertsOfDb()).singleElement().asString().doesNotContain("caused_by");
+    }
+
+    @Test
+    void aReceiverThatLacksTheStoresPageGetsTheDependents() {
+        world.pagerDuty.refused.put("kv", 400);
+        bothGoDown();
+
+        assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::cluster).contains("db");
+        assertThat(person.byAlertmanager).extracting(OnCallPerson.Page::cluster).doesNotContain("db");
+        assertThat(world.agent().activity.causedBy(open("db"))).isNull();
+    }
+
+    @Test
+    void aClusterWithOtherLabelsPages() {
+        world.watch(Simulation.plan("kv", Map.of("team", "storage")));
+        bothGoDown();
+
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aWindowForTheStoreEndsTheFold() {
+        bothGoDown();
+        Outage outage = outageOf("kv");
+        world.publish(incident(
+                "kv",
+                outage,
+                Service.NOT_SERVING,
+                List.of(),
+                List.of(new IncidentCondition(
+                        Outage.CONDITION, null, Severity.PAGE, outage.startedAt(), true, HeldBackBy.PLANNED_WORK))));
+        run(10);
+
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aStoreThatIsOnlyUnseenStandsForNothing() {
+        publish("kv", Outage.starting(now(), false), Service.UNKNOWN, List.of());
+        run(20);
+        down("db", Outage.starting(now(), true));
+        run(10);
+
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aStoreThatIsNoLongerWatchedStandsForNothing() {
+        bothGoDown();
+        world.unwatch("kv");
+        run(10);
+
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aUsersLabelCannotKeepAPageFromThePager() {
+        world.watch(Simulation.plan("kv", Map.of("caused_by", "mine")));
+        down("kv", Outage.starting(now(), true));
+        run(10);
+
+        assertWoken("kv");
+    }
+
+    private void bothGoDown() {
+        down("kv", Outage.starting(now(), true));
+        run(20);
+        down("db", Outage.starting(now(), true));
+        run(60);
+    }
+
+    private void down(String cluster, Outage outage) {
+        publish(cluster, outage, Service.NOT_SERVING, List.of());
+    }
+
+    private void publish(
+            String cluster,
+            @Nullable Outage outage,
+            Service service,
+            List<IncidentFact> facts,
+            IncidentCondition... others) {
+        List<IncidentCondition> conditions = Stream.concat(
+                        Stream.ofNullable(outage).map(each -> page(Outage.CONDITION, each.startedAt())),
+                        Stream.of(others))
+                .toList();
+        world.publish(incident(cluster, outage, service, facts, conditions));
+    }
+
+    private Incident incident(
+            String cluster,
+            @Nullable Outage outage,
+            Service service,
+            List<IncidentFact> facts,
+            List<IncidentCondition> conditions) {
+        Incident before = world.open.get(cluster);
+        Instant openedAt = before == null ? now() : before.openedAt();
+        return new Incident(
+                cluster,
+                Incident.idOf(cluster, openedAt),
+                IncidentState.CHANGED,
+                now(),
+                openedAt,
+                null,
+                Severity.PAGE,
+                conditions,
+                List.of(Trouble.cause("unknown", "Read the log.")),
+                null,
+                new Impact(service, Map.of()),
+                durations,
+                facts,
+                null,
+                outage,
+                List.of());
+    }
+
+    private static IncidentCondition page(String condition, Instant since) {
+        return new IncidentCondition(condition, null, Severity.PAGE, since, true, null);
+    }
+
+    private void recover(String cluster) {
+        world.publish(open(cluster).withOutage(outageOf(cluster).ended(now())).resolvedAs(Resolution.RECOVERED, now()));
+    }
+
+    private Incident open(String cluster) {
+        return Objects.requireNonNull(world.open.get(cluster));
+    }
+
+    private Outage outageOf(String cluster) {
+        return Objects.requireNonNull(open(cluster).outage());
+    }
+
+    private List<String> alertsOfDb() {
+        return world.alertmanager.open().stream()
+                .filter(each -> each.cluster().equals("db"))
+                .map(ModelReceiver.Message::key)
+                .toList();
+    }
+
+    private void assertWoken(String... clusters) {
+        assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::cluster).containsExactly(clusters);
+        assertThat(person.byAlertmanager).extracting(OnCallPerson.Page::cluster).containsExactly(clusters);
+    }
+
+    private void run(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            world.advance(1);
+            person.tick(now());
+        }
+    }
+
+    private Instant now() {
+        return world.time.wall();
+    }
+}
