@@ -6,7 +6,8 @@ consul: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-mi
   history-diverging, history-lost, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
   member-booting, member-unstable, crash-loop, watcher-blind, cluster-not-ready, own-cluster,
-  client-mode, gossip-failing, autopilot-unhealthy, leaders-falling, apply-backlog]
+  client-mode, gossip-failing, log-writes-late, autopilot-unhealthy, leaders-falling,
+  apply-backlog]
 etcd: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-fruitless,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched,
   history-rewritten, history-diverging, history-lost, log-restarted, member-lagging,
@@ -49,8 +50,8 @@ nomad: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-mis
   history-diverging, history-lost, member-lagging, catch-up-stuck, fsync-slow, no-serving-member,
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
   member-booting, member-unstable, crash-loop, watcher-blind, cluster-not-ready, own-cluster,
-  gossip-failing, autopilot-unhealthy, broker-paused, jobs-rejected, leaders-falling,
-  apply-backlog]
+  gossip-failing, log-writes-late, autopilot-unhealthy, broker-paused, jobs-rejected,
+  leaders-falling, apply-backlog]
 patroni: [leader-absent, leader-multiple, split-brain-risk, leader-churn, outages-repeated,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, voter-unwatched,
   member-lagging, catch-up-stuck, no-serving-member, member-not-serving, member-down,
@@ -71,8 +72,8 @@ vault: [leader-absent, leader-multiple, leader-churn, outages-repeated, bond-mis
   member-not-serving, member-down, connections-failing, client-check-failing, certificate-expiring,
   member-unstable, crash-loop, watcher-blind, cluster-not-ready, own-cluster, node-sealed,
   node-removed, node-uninitialized, audit-failing, audit-slow, audit-device-failing,
-  storage-failing, leader-lookup-failing, requests-stuck, autopilot-unhealthy, apply-backlog,
-  token-expiring, license-expiring, file-descriptors-low]
+  storage-failing, leader-lookup-failing, log-writes-late, requests-stuck, autopilot-unhealthy,
+  apply-backlog, token-expiring, license-expiring, file-descriptors-low]
 zipnet: [leader-absent, leader-multiple, leader-churn, outages-repeated, election-fruitless,
   bond-missing, partition, bond-flapping, quorum-lost, quorum-margin, history-rewritten,
   history-diverging, member-lagging, catch-up-stuck, commit-frozen, no-serving-member,

@@ -699,6 +699,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: the cluster came back with a new log, at the revision that it had{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: After a restart, the leader and a majority have a lower commit index than before, and exactly the same revision. They were restored from a snapshot of that revision. The condition resolves when the old index is reached, or after 15 minutes. If you restored it on purpose, do nothing. Otherwise find out who did, and check that --data-dir is the original directory. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+      - alert: QuorumwatchLogWritesLate
+        expr: quorumwatch:condition_firing:alerting{condition="log-writes-late"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: writes to the Raft log of the server keep taking over 5 s{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'For consul, nomad: It leads, so the writes of every client wait as long, and may time out. Check the disk of the server on its host (`iostat -x 1 5`, `dmesg | tail`), and stop whatever else keeps it busy. For vault: It leads, so the writes of every client wait as long, and may time out. Check the disk of the node on its host (`iostat -x 1 5`, `dmesg | tail`), and stop whatever else keeps it busy. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchMainNodeUnreachable
         expr: quorumwatch:condition_firing:alerting{condition="main-node-unreachable"}
         labels:

@@ -12,6 +12,7 @@ import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.desk.evidence.CaseFile;
@@ -43,6 +44,7 @@ public final class BlindSpots {
         spots.addAll(uncheckedPeerCertificates(file.state()));
         spots.addAll(CheckBlindSpots.of(file.state()));
         spots.addAll(silentLeader(file.state(), now));
+        spots.addAll(missingRaftMetrics(file.state()));
         spots.addAll(DarkLogs.of(file, now));
         spots.addAll(MissingInputs.ofReplies(file.state()));
         spots.addAll(UncheckedSubjects.of(file.state()));
@@ -124,6 +126,22 @@ public final class BlindSpots {
                 keys(Condition.NO_SERVING_MEMBER),
                 "the last leader does not respond, and its followers do not show whether clients get replies",
                 "Try a write from a client, and restore the agent's access to " + leader.name() + "."));
+    }
+
+    /** No slow or waiting write would show, which otherwise reads as a healthy disk. */
+    static List<BlindSpot> missingRaftMetrics(ClusterState state) {
+        return state.members().stream()
+                .filter(member -> member.up()
+                        && member.signals().isTrue(Signal.HEARS_LEADER)
+                        && member.signals().isTrue(SignalNames.RAFT_METRICS_MISSING))
+                .map(
+                        member -> new BlindSpot(
+                                state.plan().watched(),
+                                member.name(),
+                                keys(Condition.FSYNC_SLOW, Condition.NO_SERVING_MEMBER),
+                                "it reports no Raft metrics, so stuck writes and a slow disk go unnoticed",
+                                "Allow Raft's metrics in `prefix_filter`, or upgrade if this build has none. Until then, add `write-check`."))
+                .toList();
     }
 
     static List<String> keys(Condition... conditions) {

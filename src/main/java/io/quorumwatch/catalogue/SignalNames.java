@@ -38,6 +38,12 @@ public final class SignalNames {
     /** The member leads without data that the cluster had, by evidence that only its profile can read. */
     public static final String LACKS_DATA = "lacks-data";
 
+    /** The epoch second, by the agent's clock, after which the leader last checked that a quorum follows it. */
+    public static final String LEASE_CHECKED_AFTER = "lease-checked-after";
+
+    /** The member has peers, but its metrics have nothing about Raft. */
+    public static final String RAFT_METRICS_MISSING = "raft-metrics-missing";
+
     private SignalNames() {}
 
     /** The signal that accompanies a {@code mostly-failing} one, and stays 1 until attempts succeed again. */

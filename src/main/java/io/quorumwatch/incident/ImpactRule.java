@@ -7,6 +7,7 @@ import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.PausedPrimary;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.Split;
 import io.quorumwatch.state.StalledChain;
@@ -55,7 +56,9 @@ final class ImpactRule {
                         && quorum.voters().count(voter -> voter.has(Presence.Witness.MAJORITY_COMMITS)) == 0
                         && !quorum.voters()
                                 .haveMajorityWithout(voter -> voter.has(Presence.Witness.REFUSES) && !voter.runs()))
-                || (acceptsNoConnection(state) && !state.findings().roundProvesService(state, now))
+                || (acceptsNoConnection(state)
+                        && !PausedPrimary.commits(state, now)
+                        && !state.findings().roundProvesService(state, now))
                 || (state.plan().needsQuorum() && voters != null && voters.up() < voters.quorum());
         return new Impact(
                 service == Impact.Service.SERVING && doubted ? Impact.Service.UNKNOWN : service,

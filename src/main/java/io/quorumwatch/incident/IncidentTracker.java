@@ -149,6 +149,7 @@ public final class IncidentTracker extends VerticleBase {
         return OnContext.run(context, () -> {
             if (!windows.equals(next)) {
                 windows = List.copyOf(next);
+                LocalChannel.WINDOWS.publisher(vertx.eventBus()).accept(windows);
                 clusters.values().forEach(cluster -> cluster.lifecycle().useWindows(windows));
             }
             return Future.succeededFuture();

@@ -3,6 +3,7 @@ package io.quorumwatch.profile;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.definition.PeerTable;
 import io.quorumwatch.profile.definition.Profile;
@@ -44,6 +45,7 @@ public final class MemberLists {
                 terms.defaultRole(),
                 terms.pages().path(),
                 profile.voters(),
+                profile.catalogue().topology() == Topology.EXTERNAL,
                 (scrape, reading) -> reading.seen() ? report(profile, probes, scrape, reading) : MemberReport.DOWN,
                 (scrape, reading) -> listRequestedAt(probes, maxAge, scrape, reading));
     }

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.Sites;
 import io.quorumwatch.state.StalledStandbys;
 import java.time.Duration;
 import java.time.Instant;
@@ -232,6 +233,7 @@ record RestartSuccession(
         long confirming = possibleLeaders.stream()
                 .mapToLong(leader -> remaining.stream()
                         .filter(member -> !member.equals(leader) && isProven(member, Signal.CAN_CONFIRM))
+                        .filter(member -> Sites.mayConfirm(member, leader))
                         .count())
                 .min()
                 .orElse(0);
@@ -251,8 +253,17 @@ record RestartSuccession(
                                                 + needed
                                                 + (needed == 1 ? " {term:follower}" : " {term:followers}") + ", and "
                                                 + confirming
-                                                + " would remain." + hint(Signal.CONFIRMATIONS_NEEDED)
+                                                + " would remain." + otherSites(possibleLeaders)
+                                                + hint(Signal.CONFIRMATIONS_NEEDED)
                                                 + " This ends when another member can confirm commits, or fewer confirmations are required.")));
+    }
+
+    private String otherSites(List<ObservedMember> possibleLeaders) {
+        List<ObservedMember> excluded = remaining.stream()
+                .filter(member -> possibleLeaders.stream()
+                        .anyMatch(leader -> !leader.equals(member) && !Sites.mayConfirm(member, leader)))
+                .toList();
+        return excluded.isEmpty() ? "" : " Excluded by synchronous_cross_site: " + names(excluded) + ".";
     }
 
     private boolean isProven(ObservedMember member, Signal ability) {

@@ -7,6 +7,7 @@ import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.Topology;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.channel.Approval;
 import io.quorumwatch.state.data.DataLedger;
@@ -42,6 +43,7 @@ public final class ClusterState {
     private final Instant lastElection;
     private final List<Approval> approvals;
     private final ServiceFindings findings;
+    private final List<Maintenance> windows;
     private final Departures departures;
     private final DroppedVoters droppedVoters;
     private final SharedIds sharedIds;
@@ -84,6 +86,7 @@ public final class ClusterState {
         this.lastElection = lastElection;
         this.approvals = approvals;
         this.findings = ServiceFindings.NONE;
+        this.windows = List.of();
         this.departures = departures;
         this.steadySince = null;
         this.serving = serving;
@@ -96,8 +99,10 @@ public final class ClusterState {
             int position,
             MemberReading received,
             List<Approval> approvals,
-            ServiceFindings findings) {
+            ServiceFindings findings,
+            List<Maintenance> windows) {
         this.findings = findings;
+        this.windows = windows;
         this.approvals = List.copyOf(approvals);
         Instant at = received.answeredAt();
         plan = before.plan;
@@ -192,8 +197,14 @@ public final class ClusterState {
 
     /** The state after a reading, with the restarts that are approved now and the watchers' latest findings. */
     public ClusterState with(MemberReading next, List<Approval> approved, ServiceFindings found) {
+        return with(next, approved, found, windows);
+    }
+
+    /** The same, with the present maintenance windows of all clusters. */
+    public ClusterState with(
+            MemberReading next, List<Approval> approved, ServiceFindings found, List<Maintenance> declared) {
         Integer position = positions.get(next.member());
-        return position == null ? this : new ClusterState(this, position, next, approved, found);
+        return position == null ? this : new ClusterState(this, position, next, approved, found, declared);
     }
 
     /** The state under another plan. Members with an unchanged configuration keep their history. */
@@ -496,6 +507,15 @@ public final class ClusterState {
     /** The approved restarts of this cluster's members. One that has just expired may still be among them. */
     public List<Approval> approvals() {
         return approvals;
+    }
+
+    /** Whether a maintenance window covers the member. A reserved restart is none. */
+    boolean hasWindow(String member, Instant now) {
+        return windows.stream()
+                .filter(window -> !window.restart() && window.hasBegun(now) && !window.isOver(now))
+                .filter(window -> window.isOn(plan.watched()))
+                .anyMatch(
+                        window -> window.members().isEmpty() || window.members().contains(member));
     }
 
     /** Whether the member left the cluster on purpose, so recently that it may still be in discovery or the configuration. */

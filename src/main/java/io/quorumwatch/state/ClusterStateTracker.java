@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Addresses;
 import io.quorumwatch.bus.AgentDoubt;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.PauseDetector;
@@ -35,6 +36,7 @@ public final class ClusterStateTracker extends VerticleBase {
     private final Map<String, Tracked> clusters = new HashMap<>();
     private Instant lastJump = Instant.MIN;
     private Map<String, List<Approval>> approvals = Map.of();
+    private List<Maintenance> windows = List.of();
 
     public ClusterStateTracker(AgentClock clock) {
         this.clock = clock;
@@ -48,6 +50,7 @@ public final class ClusterStateTracker extends VerticleBase {
                         .subscribe(
                                 bus, all -> approvals = all.stream().collect(Collectors.groupingBy(Approval::cluster)))
                         .completion(),
+                LocalChannel.WINDOWS.subscribe(bus, all -> windows = all).completion(),
                 LocalChannel.FINDINGS.subscribe(bus, this::useFindings).completion());
     }
 
@@ -121,7 +124,7 @@ public final class ClusterStateTracker extends VerticleBase {
                     && at.isBefore(now.plus(PauseDetector.JUMP))) {
                 ClusterState before = state;
                 state = before.with(
-                        reading, approvals.getOrDefault(before.plan().watched(), List.of()), findings);
+                        reading, approvals.getOrDefault(before.plan().watched(), List.of()), findings, windows);
                 rounds.accept(before, state);
                 serving.accept(before, state);
             }

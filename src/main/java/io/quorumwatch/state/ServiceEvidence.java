@@ -69,6 +69,9 @@ final class ServiceEvidence {
 
     /** Proof is a member without any symptom and, where the system needs them, with a leader that can commit and a quorum. */
     Proof consensus() {
+        if (PausedPrimary.serves(cluster, now)) {
+            return Proof.PROVEN;
+        }
         Proof best = Proof.NONE;
         for (ObservedMember member : cluster.members()) {
             if (servesClients(member) && isCurrent(member) && isSound(member)) {

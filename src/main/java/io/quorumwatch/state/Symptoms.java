@@ -119,7 +119,8 @@ final class Symptoms {
 
     /** Whether so many voters are not known to run that this alone explains why the member commits nothing. */
     boolean lacksMajority() {
-        return !picture.quorum().voters().haveMajorityWithout(voter -> POSSIBLY_MISSING.contains(voter.kind()));
+        return !picture.quorum().keepsLease()
+                && !picture.quorum().voters().haveMajorityWithout(voter -> POSSIBLY_MISSING.contains(voter.kind()));
     }
 
     /** Whether every member is known not to lead, whichever leader this one still remembers. */

@@ -68,6 +68,7 @@ final class ReplayedAgent {
     private final Listeners listeners;
     private final Optional<ReplayedNotifier> notifier;
     private final Set<Cluster> changed = new LinkedHashSet<>();
+    private List<Maintenance> windows = List.of();
     private Instant now;
     private Instant nextUniverseHeartbeat;
 
@@ -103,7 +104,8 @@ final class ReplayedAgent {
         notifier.ifPresent(each -> each.watch(plans));
     }
 
-    void useWindows(List<Maintenance> windows) {
+    void useWindows(List<Maintenance> next) {
+        windows = next;
         clusters.values().forEach(cluster -> cluster.incidents.useWindows(windows));
     }
 
@@ -151,7 +153,7 @@ final class ReplayedAgent {
         Cluster cluster = cluster(reading.watched());
         moveTo(Instants.later(now, reading.answeredAt()));
         cluster.state = cluster.state.with(
-                reading, approvals, snapshot(reading.watched()).serviceFindings());
+                reading, approvals, snapshot(reading.watched()).serviceFindings(), windows);
         aggregation.accept(cluster.state, now);
         boolean unused = cluster.incidents.accept(cluster.state);
         evaluate(cluster, evaluator -> evaluator.accept(cluster.state, now, nanos()));

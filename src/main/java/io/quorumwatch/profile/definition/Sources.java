@@ -27,6 +27,7 @@ final class Sources {
             "awaited-followers",
             "confirming-followers",
             "lock-holder",
+            "site",
             "timeline-forks",
             "published-position");
 

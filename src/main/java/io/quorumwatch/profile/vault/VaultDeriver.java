@@ -6,6 +6,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.profile.reading.Deriver;
 import io.quorumwatch.profile.reading.PageIndex;
@@ -47,9 +48,11 @@ public final class VaultDeriver implements Deriver {
     }
 
     private static final String LISTS_MINORITY = "lists-minority";
+    private static final String LAST_CONTACT = "vault_raft_leader_lastContact_count";
 
     private final LeaderAddressDeriver addresses = new LeaderAddressDeriver();
     private final SecondLeaders secondLeaders;
+    private final LeaseChecks leaseChecks = new LeaseChecks();
 
     /** The nodes whose latest scrape succeeded. */
     private final Map<String, Node> nodes = new HashMap<>();
@@ -73,6 +76,14 @@ public final class VaultDeriver implements Deriver {
                 node.leads(), followers, node.clusterId().isEmpty() ? null : node.clusterId());
         Signals.Builder signals = addresses.derive(scrape, page, restarted).signals().toBuilder();
         signals.set(SecondLeaders.FOLLOWERS, followers);
+        double checks = node.leads()
+                ? page.samples(LAST_CONTACT).stream()
+                        .mapToDouble(sample -> sample.value())
+                        .sum()
+                : Double.NaN;
+        signals.set(
+                SignalNames.LEASE_CHECKED_AFTER,
+                leaseChecks.update(scrape.member().name(), checks, scrape.askedAt()));
         boolean stray = secondLeaders.update(scrape, claim, restarted);
         signals.set(SecondLeaders.ALONE, stray ? 1 : 0);
         if (stray) {
@@ -121,6 +132,7 @@ public final class VaultDeriver implements Deriver {
     public void keepOnly(Set<String> members) {
         configured = members.size();
         addresses.keepOnly(members);
+        leaseChecks.keepOnly(members);
         nodes.keySet().retainAll(members);
         secondLeaders.keepOnly(members);
     }

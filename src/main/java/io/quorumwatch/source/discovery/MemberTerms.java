@@ -14,6 +14,7 @@ import java.util.function.BiFunction;
  * @param defaultRole the role of one that says nothing
  * @param path the path of its page, where a target has none
  * @param voters the roles that vote
+ * @param keepsLeader whether a leader that cannot be reached may go on accepting writes, because no majority fences it
  * @param reports reads a scrape; thread-safe
  * @param listRequestedAt the earliest time at which the member list of a scrape may have been requested; thread-safe
  */
@@ -22,6 +23,7 @@ public record MemberTerms(
         String defaultRole,
         String path,
         Set<String> voters,
+        boolean keepsLeader,
         BiFunction<Look, MemberReading, MemberReport> reports,
         BiFunction<Look, MemberReading, Instant> listRequestedAt) {
 
@@ -31,6 +33,7 @@ public record MemberTerms(
                 defaultRole,
                 path,
                 Set.of(),
+                false,
                 (scrape, reading) -> MemberReport.DOWN,
                 (scrape, reading) -> scrape.askedAt());
     }

@@ -2,7 +2,9 @@ package io.quorumwatch.source.discovery;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
+import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -23,6 +25,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +37,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Roster {
 
-    /** What survives a restart: the last member list, the discovered members, the ids by fingerprint of the address, and the failed voters. */
+    /** What survives a restart: the last member list, the discovered members, the ids by fingerprint of the address, the failed voters, and the fingerprints of {@link #leaders}. */
     record State(
             List<Listed> list,
             List<Stored> members,
             Map<String, String> ids,
-            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Failure> failures) {
-        static final State EMPTY = new State(List.of(), List.of(), Map.of(), List.of());
+            @JsonSetter(nulls = Nulls.AS_EMPTY) List<Failure> failures,
+            @JsonSetter(nulls = Nulls.AS_EMPTY) Set<String> leaders) {
+        static final State EMPTY = new State(List.of(), List.of(), Map.of(), List.of(), Set.of());
     }
 
     record Stored(String name, String role, URI url) {}
@@ -58,6 +62,10 @@ final class Roster {
     private final Losses losses = new Losses();
     private final Map<String, MemberReport> reports = new ConcurrentHashMap<>();
     private final Map<String, String> ids = new HashMap<>();
+
+    /** The members that led when they last responded, and have not been seen stopped since. */
+    private final Set<String> leaders = ConcurrentHashMap.newKeySet();
+
     private List<Listed> list = List.of();
     private List<MemberConfig> discovered = List.of();
     private List<MemberConfig> watched = List.of();
@@ -72,6 +80,7 @@ final class Roster {
             losses.settle(list, id -> true, Long.MAX_VALUE);
         }
         state.ids().forEach(ids::putIfAbsent);
+        state.leaders().stream().filter(key -> !reports.containsKey(key)).forEach(leaders::add);
         for (Failure failure : state.failures()) {
             if (!listConfirmed || !lists(state.list(), failure.voter().id())) {
                 // An agent that has handed the cluster over still has its last reports.
@@ -95,15 +104,28 @@ final class Roster {
                 .filter(member -> String.valueOf(member.metrics()).equals(member.displayUrl()))
                 .map(member -> new Stored(member.name(), member.role(), Objects.requireNonNull(member.metrics())))
                 .toList();
-        return new State(list, members, Map.copyOf(ids), losses.failures());
+        return new State(list, members, Map.copyOf(ids), losses.failures(), Set.copyOf(leaders));
     }
 
     News observe(MemberTerms terms, Look scrape, MemberReading reading) {
-        return observe(
+        boolean released = terms.keepsLeader() && trackLeader(scrape.member(), reading);
+        News news = observe(
                 scrape.member(),
                 terms.reports().apply(scrape, reading),
                 reading.extra() ? null : reading.answeredAt(),
                 terms.listRequestedAt().apply(scrape, reading));
+        return released && news == News.NONE ? News.CHANGE : news;
+    }
+
+    /** Returns whether the member is no longer a leader to keep. A server that passes a check has outlived its manager. */
+    private boolean trackLeader(MemberConfig member, MemberReading reading) {
+        if (reading.seen() && reading.signals().isTrue(Signal.LEADS)) {
+            leaders.add(key(member));
+            return false;
+        }
+        boolean stopped = reading.provesProcessGone()
+                && reading.status().checks().stream().noneMatch(ClientCheck::passed);
+        return (reading.seen() || stopped) && leaders.remove(key(member));
     }
 
     /** {@code scrapedAt} is null for a scrape outside the schedule, whose failure does not count. */
@@ -149,7 +171,8 @@ final class Roster {
         losses.settle(list, this::isHealthy, cluster.parameters().committeeSize(Integer.MAX_VALUE));
         List<Listed> expected = losses.addedTo(list);
         long votes = list.isEmpty() ? cluster.parameters().committeeSize(0) : voters(expected);
-        List<MemberConfig> absent = absentVoters(present.members(), terms, expected, votes);
+        List<MemberConfig> absent =
+                absentVoters(present.members(), terms, expected, votes, keptLeaders(cluster, present));
         Found all = MemberMerge.of(cluster.members(), List.of(present, new Found(absent, List.of())));
         discovered =
                 all.members().subList(cluster.members().size(), all.members().size());
@@ -167,6 +190,7 @@ final class Roster {
         known.addAll(keys(watched));
         Stream.of(ids, reports).forEach(map -> map.keySet().retainAll(known));
         failing.retainAll(known);
+        leaders.retainAll(known);
         incomplete = !absent.isEmpty()
                 || watched.size() < Math.max(1, votes)
                 || all.members().stream().anyMatch(this::isDown);
@@ -221,8 +245,21 @@ final class Roster {
         return lists(report.list(), report.id()) && (list.isEmpty() || (report.hasLeader() && (continues || rebuilt)));
     }
 
+    /** An operator releases such a leader by a {@code committee-size} that the others reach. Kubernetes knows itself whether a pod is gone. */
+    private Predicate<MemberConfig> keptLeaders(ClusterConfig cluster, Found present) {
+        boolean keeps = Objects.requireNonNull(cluster.discover()).kubernetes() == null
+                && present.members().size() < cluster.parameters().committeeSize(Integer.MAX_VALUE);
+        return member -> keeps
+                && leaders.contains(key(member))
+                && !reports.getOrDefault(key(member), MemberReport.DOWN).up();
+    }
+
     private List<MemberConfig> absentVoters(
-            List<MemberConfig> present, MemberTerms terms, List<Listed> expected, long votes) {
+            List<MemberConfig> present,
+            MemberTerms terms,
+            List<Listed> expected,
+            long votes,
+            Predicate<MemberConfig> keptLeader) {
         List<MemberConfig> absent = new ArrayList<>();
         long counted = present.stream()
                 .filter(member -> terms.voters().contains(member.role()))
@@ -240,7 +277,7 @@ final class Roster {
             boolean votesStill = (id == null || list.isEmpty())
                     ? terms.voters().contains(member.role()) && counted + absent.size() < votes
                     : votes(expected, id);
-            if (votesStill && !replaced) {
+            if ((votesStill || keptLeader.test(member)) && !replaced) {
                 absent.add(member);
             }
         }

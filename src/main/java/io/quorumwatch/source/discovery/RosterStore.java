@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -154,7 +155,9 @@ final class RosterStore {
                 ids,
                 Stream.concat(stored.failures().stream(), current.failures().stream())
                         .distinct()
-                        .toList());
+                        .toList(),
+                Stream.concat(stored.leaders().stream(), current.leaders().stream())
+                        .collect(Collectors.toSet()));
     }
 
     private StateFile<Roster.State> file(StateDirectory in, String key) {
@@ -188,8 +191,9 @@ final class RosterStore {
     Map<String, Roster.State> receive(Buffer message, boolean authenticated, Set<String> watched) throws IOException {
         Map<String, Roster.State> rosters =
                 JSON.readerForMapOf(Roster.State.class).readValue(message.getBytes());
-        rosters.replaceAll((key, state) ->
-                authenticated ? state : new Roster.State(state.list(), List.of(), state.ids(), state.failures()));
+        rosters.replaceAll((key, state) -> authenticated
+                ? state
+                : new Roster.State(state.list(), List.of(), state.ids(), state.failures(), Set.of()));
         rosters.forEach((key, state) -> {
             var unused = key.matches("[0-9a-f-]{36}") && !watched.contains(key) && save(key, state);
         });

@@ -1,5 +1,6 @@
 package io.quorumwatch.state.channel;
 
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.state.verdict.Repetitions;
 import io.quorumwatch.state.verdict.ServiceFindings;
 import io.quorumwatch.state.verdict.TableChange;
@@ -41,6 +42,9 @@ public final class LocalChannel<T> {
      * previous one. Silence means that nothing has changed.
      */
     public static final LocalChannel<List<Approval>> APPROVALS = new LocalChannel<>("quorumwatch.internal.approvals");
+
+    /** The incident tracker, the only sender, publishes the maintenance windows of all clusters here whenever they have changed. */
+    public static final LocalChannel<List<Maintenance>> WINDOWS = new LocalChannel<>("quorumwatch.internal.windows");
 
     /** From the aggregator to the state tracker, after each update of a cluster that has findings, and once when it has none any more. */
     public static final LocalChannel<ServiceFindings.Update> FINDINGS =

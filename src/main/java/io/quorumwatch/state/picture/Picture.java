@@ -77,14 +77,16 @@ public final class Picture {
     /** Whether this member has a majority without the voters of these kinds. One that it is still linked to counts as there. */
     public boolean hasMajorityWithout(String member, Set<Presence.Kind> missing) {
         LinkReport report = links.reportOf(member);
-        return quorum.voters()
-                .haveMajorityWithout(
-                        voter -> missing.contains(voter.kind()) && report.to(voter.member()) != LinkState.UP);
+        return quorum.keepsLease()
+                || quorum.voters()
+                        .haveMajorityWithout(
+                                voter -> missing.contains(voter.kind()) && report.to(voter.member()) != LinkState.UP);
     }
 
     /** Whether this member reports too few links for a majority. */
     public boolean isInMinority(String member) {
-        return links.reportOf(member).count() + 1 < quorum.voters().majority();
+        return !quorum.keepsLease()
+                && links.reportOf(member).count() + 1 < quorum.voters().majority();
     }
 
     /** Whether these members, together with the voters that are not configured, are enough to serve. */

@@ -37,6 +37,10 @@ public record Quorum(
         LEADER_COMMITTED(Status.HELD),
         /** Some voters are known only from metrics and may be learners, and the leader stays in office without them. */
         LEADER_STAYS(Status.HELD),
+        /** The leader has kept checking its lease since the missing members were lost, so they cannot all be voters. */
+        LEADER_KEEPS_LEASE(Status.HELD),
+        /** A paused primary, which needs no other member, passes its checks although its manager has stopped. */
+        PRIMARY_SERVES(Status.HELD),
         /** A majority is linked, as far as the members report. */
         MAJORITY_LINKED(Status.HELD),
         /** Too many voters have stopped or left the group. */
@@ -72,6 +76,11 @@ public record Quorum(
     /** Whether the leader's commits prove that a majority runs, however few members respond. */
     public boolean commits() {
         return basis == Basis.LEADER_COMMITS || basis == Basis.LEADER_COMMITTED;
+    }
+
+    /** Whether the leader's lease proves contact with a quorum, though not that it can commit. */
+    public boolean keepsLease() {
+        return basis == Basis.LEADER_KEEPS_LEASE;
     }
 
     /** Whether the voters and their links alone would make no majority. If the quorum is held even so, the count of voters is wrong. */

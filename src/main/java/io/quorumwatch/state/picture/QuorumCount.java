@@ -2,12 +2,16 @@ package io.quorumwatch.state.picture;
 
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.catalogue.Topology;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
+import io.quorumwatch.state.PausedPrimary;
 import io.quorumwatch.state.ReportedPeers;
 import io.quorumwatch.state.picture.Presence.Witness;
 import io.quorumwatch.state.picture.Quorum.Basis;
+import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -58,12 +62,37 @@ record QuorumCount(ClusterState state, Presences presences, LinkGraph links, Com
         if (!tooFew && connected >= voters.majority()) {
             return Basis.MAJORITY_LINKED;
         }
+        if (leaderKeepsLease(voters)) {
+            return Basis.LEADER_KEEPS_LEASE;
+        }
+        if (PausedPrimary.serves(state, now)) {
+            return Basis.PRIMARY_SERVES;
+        }
         if (state.membership().unconfirmed() > 0 && state.soleLeader(now) != null) {
             return Basis.LEADER_STAYS;
         }
         return tooFew
                 ? Basis.TOO_FEW_VOTERS
                 : majorityMayBeElsewhere(voters) ? Basis.TOO_FEW_SEEN : Basis.TOO_FEW_LINKED;
+    }
+
+    /** A leader without a quorum steps down within its lease, which is a quarter of the election timeout. */
+    private boolean leaderKeepsLease(Voters voters) {
+        ObservedMember leader = state.soleLeader(now);
+        Instant checked = leader == null || !leader.up()
+                ? null
+                : Instants.ofEpochSeconds(leader.signals().get(SignalNames.LEASE_CHECKED_AFTER));
+        Duration timeout = state.plan().terms().electionTimeout();
+        if (checked == null
+                || now.isAfter(checked.plus(timeout).plus(state.plan().terms().pollEvery()))) {
+            return false;
+        }
+        Instant lostBefore = checked.minus(timeout.dividedBy(3));
+        // One that was lost later may have been needed.
+        return voters.count(voter -> !voter.isJoined()) > 0
+                && voters.count(voter -> !voter.isJoined()
+                                && (voter.since() == null || voter.since().isAfter(lostBefore)))
+                        == 0;
     }
 
     /**

@@ -92,5 +92,6 @@ situation.requests-failing: client requests to {subjects} {are} failing
 situation.member-starting: "{subjects} restarted and {is} not serving yet"
 
 # These conditions end after a time, which repairs nothing.
+log-writes-late.resolved: this alert has ended, because log writes are faster or have stopped
 escalation.resolved: this alert has ended, because no further such line was logged
 message-undeclared.resolved: this alert has ended, which does not undo the transaction

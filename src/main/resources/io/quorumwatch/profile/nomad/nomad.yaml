@@ -5,6 +5,7 @@ service: {needs: majority}
 topology: leader
 # Readiness: a server is usable while requests through it reach a working leader, even if its own log lags.
 capabilities: [forwards-to-leader, rejects-expired-ca, commits-whole-log]
+java-rules: [io.quorumwatch.profile.raft.SlowLogRules]
 terminology: {member: server}
 
 # Nomad's Raft gauges are refreshed every 10 s and outlive leadership by a minute, so the profile reads only the API.
@@ -71,6 +72,12 @@ signals:
     - request: metrics
       query: "max(Samples[?ends_with(Name, '.raft.leader.dispatchLog') || ends_with(Name, '.raft.rpc.appendEntries.storeLogs')].Mean)"
       missing: 0
+  # Some builds export none, and prefix_filter can remove them. An idle single server has none either.
+  raft-metrics-missing:
+    - request: metrics
+      query: >-
+        length("$peers") > `1` && length([Samples, Counters][] | [?contains(Name, '.raft.')]) == `0`
+      by-one-member: true
   # The writes that reached Raft in the last finished period, and that period's start.
   write-attempts: [{request: metrics, query: "sum(Counters[?ends_with(Name, '.raft.apply')].Count)", only-when-leading: true, by-one-member: true}]
   write-attempts-period: [{request: metrics, field: /Timestamp, only-when-leading: true, by-one-member: true}]
@@ -158,6 +165,17 @@ rules:
     blind-spot: none
     summary: "the Raft log of {member} is slow"
     description: A write to it took more than {threshold} ms on average.
+  log-writes-late:
+    concern: raft
+    availability: unknown
+    for: {page: 0s, clear-after: 10s}
+    blind-spot: none
+    worsened-by-restart: peer
+    summary: "writes to the Raft log of {member} keep taking over 5 s"
+    description: It leads, so the writes of every client wait as long, and may time out.
+    remedy: Check the disk of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`), and stop whatever else keeps it busy.
+    action: {inspect: disk}
+    explains: [fsync-slow]
   autopilot-unhealthy:
     concern: raft
     scope: leader

@@ -1,4 +1,4 @@
-# PostgreSQL under Patroni, read through Patroni's REST API. Tested with Patroni 4.1.5 and PostgreSQL 15.
+# PostgreSQL under Patroni, read through Patroni's REST API. Tested with Patroni 4.1.5 and 5.0.0, and PostgreSQL 15.
 
 extends: raft
 service: {needs: primary}
@@ -29,6 +29,8 @@ parameters:
   election-timeout: {type: duration, default: 30s}
   # The watched cluster that Patroni uses as its DCS.
   dcs: {type: store}
+  # The number of nodes. Discovery keeps failed ones until the others reach it.
+  committee-size: {type: number}
   # Replaces the port that a node advertises.
   postgres-port: {type: number}
   postgres-database: {type: text, default: postgres}
@@ -109,7 +111,7 @@ signals:
   holds-lock: [{request: lock, equals: 200}]
   primary: *primary
   # A node publishes its timeline up to loop_wait after its promotion.
-  lock-holder-timeline: [{request: cluster, query: "members[?role == 'leader' || role == 'standby_leader'].timeline | [0]", by-one-member: true}]
+  lock-holder-timeline: [{request: cluster, query: "members[?role == 'leader' || role == 'standby_leader' || role == 'promoted'].timeline | [0]", by-one-member: true}]
   listed-at: [{request: cluster, sent-at: true, by-one-member: true}]
   standby-leader: [{request: status, field: /role, equals: standby_leader}]
   standby-cluster: [{request: config, query: "!!(standby_cluster.host || standby_cluster.port || standby_cluster.restore_command)", by-one-member: true}]
@@ -139,8 +141,10 @@ signals:
         min([to_number("$config".synchronous_node_count || `1`), length(replication[?sync_state == 'quorum'] || `[]`)])
     - request: config
       query: >-
-        `[1, 2, 3, 4, 5]`[?starts_with("$config".postgresql.parameters.synchronous_standby_names || '', join(' ', ['ANY', to_string(@)])) ||
-        starts_with("$config".postgresql.parameters.synchronous_standby_names || '', join(' ', ['any', to_string(@)]))] | [0]
+        `[1, 2, 3, 4, 5]`[?starts_with(("$config".postgresql.parameters_primary.synchronous_standby_names ||
+        "$config".postgresql.parameters.synchronous_standby_names) || '', join(' ', ['ANY', to_string(@)])) ||
+        starts_with(("$config".postgresql.parameters_primary.synchronous_standby_names ||
+        "$config".postgresql.parameters.synchronous_standby_names) || '', join(' ', ['any', to_string(@)]))] | [0]
     - {request: status, query: "`1`"}
   # Without synchronous_mode, Patroni leaves synchronous_standby_names as it is after a failover.
   own-standby-names:
@@ -155,15 +159,23 @@ signals:
     - request: status
       query: >-
         !contains(['true', 'True', 'TRUE', 'on', 'On', 'ON', 'yes', 'Yes', 'YES', '1', 'quorum', 'Quorum', 'QUORUM'],
-        to_string("$config".synchronous_mode || 'off')) && !("$config".postgresql.parameters.synchronous_standby_names) &&
+        to_string("$config".synchronous_mode || 'off')) && !(("$config".postgresql.parameters_primary.synchronous_standby_names ||
+        "$config".postgresql.parameters.synchronous_standby_names)) &&
         !!(replication[?sync_state == 'quorum'])
       by-one-member: true
   commits-locally:
     - request: config
       query: >-
         contains(['local', 'Local', 'LOCAL', 'off', 'Off', 'OFF', 'false', 'False', 'FALSE', 'no', 'No', 'NO', '0'],
-        to_string(not_null(postgresql.parameters.synchronous_commit, 'on')))
-  commits-await-replay: [{request: config, field: /postgresql/parameters/synchronous_commit, equals: [remote_apply, REMOTE_APPLY], missing: 0}]
+        to_string(not_null(postgresql.parameters_primary.synchronous_commit, postgresql.parameters.synchronous_commit, 'on')))
+  commits-await-replay:
+    - request: config
+      query: >-
+        contains(['remote_apply', 'REMOTE_APPLY'],
+        not_null(postgresql.parameters_primary.synchronous_commit, postgresql.parameters.synchronous_commit, 'on'))
+  # From Patroni 5.
+  confirms-within-site: [{request: config, field: /synchronous_cross_site, equals: [local_only, LOCAL_ONLY, Local_Only, Local_only], missing: 0}]
+  confirms-across-sites: [{request: config, field: /synchronous_cross_site, equals: [remote_only, REMOTE_ONLY, Remote_Only, Remote_only], missing: 0}]
   loop-wait: [{request: config, field: /loop_wait, missing: 10}]
   watchdog-failed: [{request: status, field: /watchdog_failed, missing: 0}]
   # A query that yields null leaves the decision to the next source. A boolean tag overrides its priority.
@@ -205,7 +217,8 @@ signals:
 identity: [{request: status, field: /patroni/name}]
 attributes:
   cluster: [{request: status, field: /database_system_identifier}]
-  lock-holder: [{request: cluster, query: "members[?role == 'leader' || role == 'standby_leader'].name | [0]"}]
+  site: [{request: status, field: /site}]
+  lock-holder: [{request: cluster, query: "members[?role == 'leader' || role == 'standby_leader' || role == 'promoted'].name | [0]"}]
   # From Patroni 4.1.
   published-position: [{request: cluster, query: 'members[?name == "$status".patroni.name].lsn | [0]'}]
   timeline-forks: [{request: history, query: "join(',', [-6:].join(':', [to_string(@[0]), to_string(@[1])]))"}]
@@ -225,7 +238,8 @@ attributes:
     # ANY n: all are needed unless there are more than n.
     - request: status
       query: >-
-        {names: replication[?sync_state == 'quorum'].application_name || `[]`, setting: "$config".postgresql.parameters.synchronous_standby_names || ''} |
+        {names: replication[?sync_state == 'quorum'].application_name || `[]`, setting: ("$config".postgresql.parameters_primary.synchronous_standby_names ||
+        "$config".postgresql.parameters.synchronous_standby_names) || ''} |
         ((length(names) == `1` || starts_with(setting, join(' ', ['ANY', to_string(length(names))])) ||
         starts_with(setting, join(' ', ['any', to_string(length(names))]))) && join(',', names)) || null
 restart: {start-time: {request: status, field: /postmaster_start_time}}

@@ -6,6 +6,7 @@ topology: leader
 # Readiness: an unsealed node is usable while requests through it reach a working leader, even if its own log lags.
 # Despite its name, raft_committed_index is the last entry in the node's log.
 capabilities: [forwards-to-leader, uncommitted-index, commits-whole-log]
+java-rules: [io.quorumwatch.profile.raft.SlowLogRules]
 terminology: {member: node, leader: Vault leader, follower: standby}
 roles: {all: [member, learner], default: member, voters: [member], in-group: [member, learner]}
 deriver: {name: vault}
@@ -114,6 +115,7 @@ signals:
     - {metrics: [vault_raft_storage_stats_fsm_pending], not-labels: {cluster: ""}}
     - {metrics: [vault_raft_storage_stats_fsm_pending]}
   committee-size: [{metrics: [vault_raft_peers], only-when-leading: true, by-one-member: true}]
+  lease-checked-after: [{metrics: [vault_raft_leader_lastContact_count], how: derived, by-one-member: true}]
   # Without a token, only this shows that some nodes do not vote.
   spare-voters: [{metrics: [vault_autopilot_failure_tolerance], only-when-leading: true, by-one-member: true}]
   autopilot-healthy: [{metrics: [vault_autopilot_healthy], only-when-leading: true, by-one-member: true}]
@@ -290,6 +292,17 @@ rules:
     blind-spot: none
     summary: "the Raft log of {member} is slow"
     description: A write to it took more than {threshold} ms on average.
+  log-writes-late:
+    concern: raft
+    availability: unknown
+    for: {page: 0s, clear-after: 10s}
+    blind-spot: none
+    worsened-by-restart: peer
+    summary: "writes to the Raft log of {member} keep taking over 5 s"
+    description: It leads, so the writes of every client wait as long, and may time out.
+    remedy: Check the disk of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`), and stop whatever else keeps it busy.
+    action: {inspect: disk}
+    explains: [fsync-slow]
   # Reads also keep requests in flight without commits, but they finish. A hanging plugin looks like a hanging disk, so this is no proof
   # of an outage.
   requests-stuck:

@@ -1,5 +1,8 @@
 package io.quorumwatch.cli.replay;
 
+import io.quorumwatch.profile.Profiles;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.testing.TestClusters;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.InputStream;
@@ -18,13 +21,13 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** A committed recording with some of its scrapes changed. Times are seconds since its first scrape. */
-final class EditedRecording {
+public final class EditedRecording {
 
     private final List<JsonObject> scrapes = new ArrayList<>();
     private final long start;
     private String configuration;
 
-    EditedRecording(String name) throws IOException {
+    public EditedRecording(String name) throws IOException {
         Path source = Path.of("src/test/resources/recordings", name);
         configuration = Files.readString(source.resolve("quorumwatch.yaml"));
         try (InputStream in = new GZIPInputStream(Files.newInputStream(source.resolve("pages.jsonl.gz")))) {
@@ -40,7 +43,7 @@ final class EditedRecording {
         return (scrape.getLong("at") - start) / 1e3;
     }
 
-    EditedRecording edit(Consumer<JsonObject> change) {
+    public EditedRecording edit(Consumer<JsonObject> change) {
         scrapes.forEach(change);
         return this;
     }
@@ -51,7 +54,7 @@ final class EditedRecording {
     }
 
     /** Replaces everything after a time with repetitions of each member's last scrape, one in every two seconds. */
-    EditedRecording freeze(double from, double until) {
+    public EditedRecording freeze(double from, double until) {
         scrapes.removeIf(scrape -> secondOf(scrape) > from);
         Map<String, JsonObject> last = new HashMap<>();
         scrapes.forEach(scrape -> last.put(scrape.getString("member"), scrape));
@@ -65,12 +68,26 @@ final class EditedRecording {
     }
 
     Replayed replay(Path directory) throws IOException {
+        write(directory);
+        return Replayed.of(directory);
+    }
+
+    public ClusterState lastState(Path directory) throws IOException {
+        write(directory);
+        Replay replay = new Replay(
+                TestClusters.load(directory.resolve("quorumwatch.yaml")), Profiles.load(), Replay.Sight.PAGES);
+        List<ClusterState> states = new ArrayList<>();
+        replay.showStates(states::add);
+        replay.play(directory, message -> {});
+        return states.get(states.size() - 1);
+    }
+
+    private void write(Path directory) throws IOException {
         Files.writeString(directory.resolve("quorumwatch.yaml"), configuration);
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve("pages.jsonl.gz")))) {
             for (JsonObject scrape : scrapes) {
                 out.write((scrape.encode() + "\n").getBytes(StandardCharsets.UTF_8));
             }
         }
-        return Replayed.of(directory);
     }
 }

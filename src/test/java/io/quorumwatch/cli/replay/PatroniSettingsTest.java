@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.blindspot.BlindSpots;
+import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.source.scrape.json.JsonResponse;
@@ -11,6 +12,9 @@ import io.quorumwatch.testing.CustomProfiles;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +28,7 @@ class PatroniSettingsTest {
 
     private String replication = "[{'sync_state': 'quorum'}]";
     private Instant now = Instant.parse("2026-01-01T00:00:00Z");
-    private final VirtualWatch watch = new VirtualWatch(
-            CustomProfiles.cluster(
-                    "extends: patroni",
-                    "members: [{name: a, metrics: 'http://a:1'}, {name: b, metrics: 'http://b:1'}]"),
-            now,
-            any -> FamilyFilter.NONE);
+    private VirtualWatch watch = watch("a", "b");
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
@@ -50,6 +49,64 @@ class PatroniSettingsTest {
 
         assertThat(advice("a").reason().word()).isEqualTo(ofPrimary);
         assertThat(advice("b").reason().word()).isEqualTo(ofReplica);
+    }
+
+    /** The primary a is in the site east, and so is the standby b unless the setting needs another. The replica c varies. */
+    @ParameterizedTest
+    @CsvSource({
+        "local_only, east, west, needed-to-commit",
+        "local_only, east, east, tolerated",
+        "local_only, east, '', needed-to-commit",
+        "remote_only, west, east, needed-to-commit",
+        "remote_only, west, north, tolerated",
+        "remote_only, west, '', needed-to-commit",
+        "prefer_local, east, west, tolerated",
+        "any, east, west, tolerated"
+    })
+    void aStandbyCountsOnlyIfItsSiteMayConfirm(String mode, String ofB, String ofC, String reason) {
+        watch = watch("a", "b", "c");
+        String config =
+                "'synchronous_mode': true, 'synchronous_mode_strict': true, 'synchronous_cross_site': '" + mode + "'";
+        String replica =
+                "'role': 'replica', 'xlog': {'received_location': 9, 'replayed_location': 9}, 'replication_state': 'streaming'";
+        for (int second = 0; second < 5; second++) {
+            now = now.plusSeconds(1);
+            scrape(
+                    "a",
+                    config,
+                    "'role': 'primary', 'xlog': {'location': 9}, 'patroni': {'name': 'a'}, 'site': 'east', 'replication': ["
+                            + standby("b", "sync") + "]");
+            scrape("b", config, replica + ", 'patroni': {'name': 'b'}, 'sync_standby': true, 'site': '" + ofB + "'");
+            scrape(
+                    "c",
+                    config,
+                    replica + ", 'patroni': {'name': 'c'}" + (ofC.isEmpty() ? "" : ", 'site': '" + ofC + "'"));
+        }
+
+        assertThat(advice("b").reason().word()).isEqualTo(reason);
+        assertThat(advice("c").safe()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"local, on, 1, 0", "on, local, 0, 0", "remote_apply, local, 0, 1"})
+    void thePrimarysOwnParametersComeFirst(String ofPrimary, String common, double local, double awaitsReplay) {
+        run(
+                "'postgresql': {'parameters_primary': {'synchronous_commit': '%s'}, 'parameters': {'synchronous_commit': '%s'}}"
+                        .formatted(ofPrimary, common),
+                "",
+                STREAMING);
+
+        Signals signals =
+                Objects.requireNonNull(watch.clusterState().member("a")).signals();
+        assertThat(signals.get("commits-locally")).isEqualTo(local);
+        assertThat(signals.get("commits-await-replay")).isEqualTo(awaitsReplay);
+    }
+
+    private VirtualWatch watch(String... nodes) {
+        String members = Stream.of(nodes)
+                .map(node -> "{name: %s, metrics: 'http://%s:1'}".formatted(node, node))
+                .collect(Collectors.joining(", ", "members: [", "]"));
+        return new VirtualWatch(CustomProfiles.cluster("extends: patroni", members), now, any -> FamilyFilter.NONE);
     }
 
     @Test
