@@ -15,7 +15,7 @@ import java.util.List;
 
 /**
  * Fixtures produced by the releases: be29dc5, unless the path names another commit. Never regenerate them with newer code.
- * {@code src/docs/contributing/releasing.md} lists the commits. Every release has its stored data here. Only the last one also has its
+ * A commit's {@code pom.xml} has its version. Every release has its stored data here. Only the last one also has its
  * names, responses and fleet messages.
  *
  * <p>The journal and recording of be29dc5 come from running {@code agent.yaml} against mock members, with etcd-2 down.
