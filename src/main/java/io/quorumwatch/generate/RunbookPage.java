@@ -43,7 +43,7 @@ public final class RunbookPage {
     }
 
     /** Returns the rule sets in which each cause can occur, by cause key. */
-    static Map<String, List<RuleSet>> byCause(Scope scope) {
+    private static Map<String, List<RuleSet>> byCause(Scope scope) {
         Map<String, List<RuleSet>> users = new TreeMap<>();
         for (RuleSet rules : scope.ruleSets()) {
             CauseGuide.causes(rules.plan())
@@ -53,7 +53,7 @@ public final class RunbookPage {
         return users;
     }
 
-    static String causeSummary(String key, RuleSet rules) {
+    private static String causeSummary(String key, RuleSet rules) {
         return capitalised(sentence(CauseGuide.summary(
                 rules.plan(), Objects.requireNonNull(runbook(rules).cause(key)))));
     }

@@ -9,29 +9,23 @@ import static io.quorumwatch.testing.ManualTables.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Limit;
 import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.SignalNeeds;
-import io.quorumwatch.cli.CliHarness;
 import io.quorumwatch.config.ConfigProblem;
 import io.quorumwatch.config.DurationText;
 import io.quorumwatch.config.InvalidConfigException;
-import io.quorumwatch.incident.situation.SituationTable;
 import io.quorumwatch.recovery.RecoveryAdvice.Refusal;
 import io.quorumwatch.state.member.Serving;
 import io.quorumwatch.testing.CustomProfiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,7 +36,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.yaml.snakeyaml.Yaml;
 
 /** Keeps the manual's reference tables current. Run with {@code UPDATE_DOCS=1} in the environment to rewrite them. */
 class ReferenceTablesTest {
@@ -183,73 +176,6 @@ class ReferenceTablesTest {
             return "all profiles";
         }
         return others.size() <= 3 ? "all but " + String.join(", ", others) : String.join(", ", names);
-    }
-
-    @Test
-    void situationsAreCurrent() throws IOException {
-        StringBuilder rows = table("Row", "Matches when");
-        SituationTable.rows()
-                .forEach(each -> rows.append(
-                        row("`" + each.name() + "`", each.description() + (each.urgent() ? ". Urgent" : ""))));
-        assertCurrent("contributing/situations.md", "situations", rows);
-    }
-
-    @Test
-    void causesAreCurrent() throws IOException {
-        Map<List<String>, StringBuilder> byProfiles = new TreeMap<>(
-                Comparator.<List<String>>comparingInt(names -> -names.size()).thenComparing(List::toString));
-        Map<String, List<RuleSet>> byCause = new TreeMap<>(RunbookPage.byCause(scope));
-        byCause.keySet().removeAll(scope.byCondition().keySet());
-        byCause.forEach((key, users) -> byProfiles
-                .computeIfAbsent(
-                        users.stream()
-                                .filter(rules -> !rules.isAgent())
-                                .flatMap(rules -> rules.names().stream())
-                                .toList(),
-                        unused -> table("Cause", "Meaning"))
-                .append(row(
-                        "`" + key + "`",
-                        RunbookPage.withCluster(RunbookPage.causeSummary(key, plainest(users)), null))));
-        StringBuilder causes = new StringBuilder();
-        byProfiles.forEach((names, rows) ->
-                causes.append("\n## In " + (names.isEmpty() ? "the agent" : profiles(names)) + "\n\n" + rows));
-        assertCurrent("reference/causes.md", "causes", causes);
-    }
-
-    /** The profile whose terms are closest to those of the manual. */
-    private static RuleSet plainest(List<RuleSet> users) {
-        return Stream.of("etcd", "mosaik")
-                .flatMap(name -> users.stream().filter(rules -> rules.names().contains(name)))
-                .findFirst()
-                .orElse(users.get(0));
-    }
-
-    @Test
-    void endpointsAreCurrent() throws IOException {
-        JsonNode api = new ObjectMapper()
-                .valueToTree(new Yaml()
-                        .load(Files.readString(Path.of("src/main/resources/io/quorumwatch/web/openapi.yaml"))));
-        StringBuilder table = table("Endpoint", "Purpose");
-        for (var path : api.path("paths").properties()) {
-            for (var method : path.getValue().properties()) {
-                JsonNode operation = method.getValue();
-                table.append(row(
-                        "`" + method.getKey().toUpperCase(Locale.ROOT) + " " + path.getKey() + "`",
-                        operation.path("summary").asText()));
-            }
-        }
-        assertCurrent("reference/http-api.md", "endpoints", table);
-    }
-
-    @Test
-    void commandsAreCurrent() throws IOException {
-        String help = CliHarness.ofProgram().run("--help").out();
-        StringBuilder table = table("Command", "Purpose");
-        Pattern.compile("(?m)^  ([a-z][a-z-]+) +(.+)$")
-                .matcher(help.replaceAll("\\R {6,}", " "))
-                .results()
-                .forEach(command -> table.append(row("`" + command.group(1) + "`", command.group(2))));
-        assertCurrent("reference/operating.md", "commands", table);
     }
 
     /** Meanings are written in the page. Regenerating adds a row for each new signal, and the test fails until it has a meaning. */

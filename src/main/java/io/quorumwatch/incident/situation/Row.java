@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * One row of the {@link SituationTable}.
  *
- * @param description what its predicate tests, for the manual
+ * @param description what its predicate tests, for readers of the table
  * @param predicate returns a finding for each member or link that it matches. The finding's step names the remedy, and the remedy's
  *     actions name the restart that the row permits
  * @param urgent see {@link Situation#urgent}
