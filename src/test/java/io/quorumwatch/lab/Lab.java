@@ -98,6 +98,9 @@ final class Lab implements Callable<Integer> {
             description = "Compare the agent's pages with those of a Prometheus that has these alerting rules (etcd)")
     private @Nullable Path rules;
 
+    @Option(names = "--wait-for-quiet", description = "Begin each trial's fault only when its cluster is quiet")
+    private boolean waitForQuiet;
+
     @Option(names = "--parallel", paramLabel = "N", description = "Clusters that run at the same time")
     private int parallel = 8;
 
@@ -149,6 +152,9 @@ final class Lab implements Callable<Integer> {
             // zipnet has no faults to score.
             drills |= name.equals("zipnet");
             system = name.equals("zipnet") ? new Zipnet(server()) : Systems.named(name, server());
+            require(
+                    !waitForQuiet || !(rules != null || membership || agentFaults || harm || recovery || drills),
+                    "--wait-for-quiet goes only with the trials of faults, pairs or the matrix");
             if (rules != null) {
                 return compare(system, rules);
             } else if (membership) {
@@ -338,7 +344,7 @@ final class Lab implements Callable<Integer> {
                 System.err.println(plan.name() + ": done");
                 return;
             }
-            Trial.run(plan, system, agent, vertx, directory);
+            Trial.run(plan, system, agent, vertx, directory, waitForQuiet);
             Score score = TrialFiles.score(directory, system, false);
             Files.writeString(directory.resolve("timeline.txt"), Report.timeline(score));
             System.err.printf(

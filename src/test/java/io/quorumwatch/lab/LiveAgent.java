@@ -239,6 +239,22 @@ final class LiveAgent implements AutoCloseable {
             return !health.isEmpty() && health.get(health.size() - 1).code() == 200;
         }
 
+        /** Whether the cluster and each member have had the same response of 200 for this long, and no incident is open. */
+        synchronized boolean isHealthyFor(Duration period) {
+            long since = Time.now() - period.toMillis();
+            return isResolved()
+                    && Stream.concat(Stream.of(health), members.values().stream())
+                            .allMatch(changes -> isHealthySince(changes, since));
+        }
+
+        private static boolean isHealthySince(List<Status> changes, long time) {
+            if (changes.isEmpty()) {
+                return false;
+            }
+            Status latest = changes.get(changes.size() - 1);
+            return latest.code() == 200 && latest.at() <= time;
+        }
+
         /** Whether every incident has resolved. */
         synchronized boolean isResolved() {
             return incidents.stream()

@@ -1,5 +1,6 @@
 package io.quorumwatch.lab;
 
+import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.ConfigLoader;
 import io.quorumwatch.config.InvalidConfigException;
@@ -13,6 +14,7 @@ import io.quorumwatch.lab.testbed.Testbed;
 import io.quorumwatch.lab.testbed.Time;
 import io.quorumwatch.lab.testbed.Undo;
 import io.quorumwatch.testing.TestClusters;
+import io.quorumwatch.watcher.rule.ConcernJudge;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,6 +33,11 @@ final class Trial {
 
     /** Long enough for the agent's second probe. */
     private static final Duration BASELINE = Duration.ofSeconds(11);
+
+    /** The agent does less for a cluster that has been steady for {@link Timing#SOON}, from its next heartbeat on. */
+    private static final Duration QUIET_AFTER = Timing.SOON.plus(ConcernJudge.HEARTBEAT);
+
+    private static final Duration QUIET_TIMEOUT = Duration.ofMinutes(3);
 
     /** A little longer than the delays that the scorer allows a member and a cluster. */
     private static final Duration MEMBER_RECOVERY = Duration.ofSeconds(20);
@@ -75,7 +82,8 @@ final class Trial {
     }
 
     /** Leaves the recording, the ground truth, the agent's responses and the members' logs in the directory. */
-    static void run(Plan plan, SystemUnderTest system, LiveAgent agent, Vertx vertx, Path directory)
+    static void run(
+            Plan plan, SystemUnderTest system, LiveAgent agent, Vertx vertx, Path directory, boolean waitForQuiet)
             throws IOException, InvalidConfigException {
         // Logs beside the recording would be replayed, although the agent does not read them.
         Path logs = Files.createDirectories(directory.resolve("logs"));
@@ -95,7 +103,7 @@ final class Trial {
                     TrialRecorder unused = new TrialRecorder(vertx, config, directory, system::isRecorded);
                     Client client = new Client(cluster);
                     Sampler sampler = new Sampler(cluster)) {
-                truth = new Trial(plan, cluster, client, watch).play(sampler);
+                truth = new Trial(plan, cluster, client, watch).play(sampler, waitForQuiet);
                 observed = watch.observed();
             }
         }
@@ -128,8 +136,11 @@ final class Trial {
                 .get(0);
     }
 
-    private Truth play(Sampler sampler) {
+    private Truth play(Sampler sampler, boolean waitForQuiet) {
         Time.sleep(BASELINE);
+        if (waitForQuiet) {
+            Time.require("the cluster is quiet", QUIET_TIMEOUT, () -> agent.isHealthyFor(QUIET_AFTER));
+        }
         Time.require("the cluster is healthy", TIMEOUT, () -> agent.isServing() && client.servedFor(BASELINE));
         Host leader = cluster.leader().orElseThrow(() -> new IllegalStateException("the cluster has no leader"));
         List<Host> followers = new ArrayList<>(cluster.testbed().others(List.of(leader)));
