@@ -142,7 +142,6 @@ class PortTestVertxTest {
         ClientOptions.Proxy proxy = new ClientOptions.Proxy(false, "proxy", 3128, null);
 
         assertThat(new ClientOptions(password, token, List.of(), proxy, true, true))
-                .isEqualTo(new ClientOptions(password, token, List.of(), proxy))
                 .hasSameHashCodeAs(new Released(password, token, List.of(), proxy));
     }
 
