@@ -1,13 +1,16 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.notify.agent.AgentHealth;
 import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -37,6 +40,7 @@ public final class DeliveryContext {
     private IncidentActivity activity = new IncidentActivity();
     private Consumer<MessageEvent> messages = event -> {};
     private Map<Receiver, String> names = Map.of();
+    private List<Maintenance> windows = List.of();
     private BiPredicate<Receiver, IncidentCondition> confirmedFailures = (receiver, failure) -> true;
 
     /** Creates it; {@code contexts} takes an alias and a cluster. */
@@ -67,6 +71,17 @@ public final class DeliveryContext {
 
     void useNames(Map<Receiver, String> current) {
         names = current;
+    }
+
+    void useWindows(List<Maintenance> current) {
+        windows = current;
+    }
+
+    /** Whether a window covers the cluster or a member of it now, even if an outage has suspended it. A reservation is no window. */
+    boolean isUnderWindow(String cluster) {
+        Instant now = clock.wall();
+        return windows.stream()
+                .anyMatch(each -> !each.restart() && each.isOn(cluster) && each.hasBegun(now) && !each.isOver(now));
     }
 
     void useConfirmedFailures(BiPredicate<Receiver, IncidentCondition> confirmed) {

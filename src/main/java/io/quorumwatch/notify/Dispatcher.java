@@ -12,6 +12,7 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.alerting.AlertLabels;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.internal.time.AgentClock;
@@ -110,6 +111,11 @@ final class Dispatcher {
     /** Reports each message that is sent, fails, is held or is skipped. */
     void useMessageListener(Consumer<MessageEvent> listener) {
         shared.useMessageListener(listener);
+    }
+
+    /** Replaces the maintenance windows of all clusters. */
+    void useWindows(List<Maintenance> windows) {
+        shared.useWindows(windows);
     }
 
     /** Notifies these receivers from now on. A new one gets all open alerts. */

@@ -188,6 +188,7 @@ final class FoldedPages {
                 shared.context(dependent.store, dependent.store).conditions().plan();
         boolean folds = outage != null
                 && store != null
+                && !shared.isUnderWindow(dependent.store)
                 && rule.foldsInto(outage, store, shared.clock().wall())
                 && hasPageOf(dependent.store, outage);
         return folds ? Decision.FOLD : Decision.PAGE;

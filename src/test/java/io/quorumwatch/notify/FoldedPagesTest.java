@@ -14,12 +14,14 @@ import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -252,6 +254,31 @@ class FoldedPagesTest {
         run(10);
 
         assertWoken("kv", "db");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "kv, 0, 600, false, false",
+        "kv, 50, 600, false, false",
+        "kv, 300, 600, false, true",
+        "kv, -600, 0, false, true",
+        "kv, 0, 600, true, true",
+        "other, 0, 600, false, true"
+    })
+    void aWindowThatTheStoresOutageSuspendsPreventsTheFold(
+            String cluster, int fromSeconds, int untilSeconds, boolean reservation, boolean folded) {
+        Maintenance window = new Maintenance(
+                Set.of(cluster),
+                Set.of("m0"),
+                now().plusSeconds(fromSeconds),
+                now().plusSeconds(untilSeconds),
+                false,
+                null,
+                reservation);
+        world.agent().dispatcher().useWindows(List.of(window));
+        bothGoDown();
+
+        assertWoken(folded ? new String[] {"kv"} : new String[] {"kv", "db"});
     }
 
     @Test
