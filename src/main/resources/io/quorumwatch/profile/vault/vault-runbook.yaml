@@ -4,6 +4,10 @@ restarts: none
 
 diagnoses: [io.quorumwatch.profile.vault.TwoClustersDiagnosis, io.quorumwatch.profile.vault.StorageDiagnosis]
 
+behaviours:
+  observation: [storage-down]
+  dcs-outage: [storage-down]
+
 symptoms:
   connectivity: {conditions: [autopilot-unhealthy]}
 

@@ -117,6 +117,17 @@ class BehaviourTest {
                         """).causeWith(Behaviour.NO_SPACE)).isEqualTo("quota");
     }
 
+    @Test
+    void aUsersCauseDoesNotGetTheBehaviourOfVaultsStorage() throws InvalidConfigException {
+        Runbook runbook = runbook("""
+                extends: patroni
+                causes: {storage-down: {summary: The SAN is down., remedy: Repair it.}}
+                """);
+
+        assertThat(runbook.causeWith(Behaviour.DCS_OUTAGE)).isEqualTo("dcs-down");
+        assertThat(runbook.has("storage-down", Behaviour.OBSERVATION)).isFalse();
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {chores: [member-down]}       | behaviours.chores: unknown key
