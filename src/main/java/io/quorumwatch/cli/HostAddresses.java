@@ -45,6 +45,13 @@ final class HostAddresses {
         return resolve(name).stream().allMatch(InetAddress::isLoopbackAddress);
     }
 
+    /** Whether the name stands for whichever machine uses it. A host's own name does not, although Debian resolves it to loopback there. */
+    boolean isLocalEverywhere(String name) {
+        boolean reserved = name.matches("(?i)(ip6-)?localhost.*|.*\\.localhost|[\\d.]+|.*:.*");
+        return reserved
+                && resolve(name).stream().allMatch(each -> each.isLoopbackAddress() || each.isAnyLocalAddress());
+    }
+
     private static boolean isThisMachine(List<InetAddress> addresses, boolean anyLoopback) {
         try {
             for (InetAddress address : addresses) {

@@ -17,12 +17,13 @@ import org.jspecify.annotations.Nullable;
 final class HostMembers {
 
     private static final String CLUSTERS = "/api/v1/clusters";
+    private static final String FLEET = "/api/v1/fleet";
 
     private final AgentAddress agent;
     private final HostAddresses addresses = new HostAddresses();
 
     /** A member and the host in its URL, which is null if that says nothing about where it runs. */
-    private record Placed(Member member, @Nullable String server, boolean inGroup) {}
+    private record Placed(Member member, @Nullable String server) {}
 
     private HostMembers(AgentAddress agent) {
         this.agent = agent;
@@ -39,7 +40,8 @@ final class HostMembers {
     }
 
     private List<Member> on(List<String> hosts) {
-        List<Placed> all = clusters().flatMap(this::membersOf).toList();
+        String self = joinedAgent();
+        List<Placed> all = clusters().flatMap(each -> membersOf(each, self)).toList();
         // A member that is named after the host shows another of its addresses.
         List<String> names = Stream.concat(
                         hosts.stream(),
@@ -71,14 +73,23 @@ final class HostMembers {
     private boolean runsOn(Placed placed, List<String> hosts) {
         String server = placed.server();
         if (server == null) {
-            if (placed.inGroup()) {
-                throw CommandFailure.failed(
-                        "the host of " + placed.member()
-                                + " is unknown, because it is a pod or has no network address; ask for each member by its name");
-            }
-            return false;
+            throw CommandFailure.failed("the host of " + placed.member()
+                    + " is unknown, because it is a pod, has no network address, is on another agent's loopback,"
+                    + " or is watched by an agent before 0.15.0; ask for each member by its name");
         }
         return hosts.stream().anyMatch(host -> addresses.isOn(server, host));
+    }
+
+    /** Returns the agent's name. Until it has joined its fleet, it does not list the clusters that only others have configured. */
+    private String joinedAgent() {
+        AgentAddress.Reply reply = agent.get(FLEET);
+        if (!reply.body().has("joined")) {
+            throw agent.noAgent(FLEET, reply.status());
+        }
+        if (!reply.body().path("joined").asBoolean()) {
+            throw CommandFailure.failed("the agent has not joined its fleet, so it may not know all members");
+        }
+        return reply.body().path("agent").asText();
     }
 
     private Stream<String> clusters() {
@@ -93,30 +104,34 @@ final class HostMembers {
                 .map(each -> each.path("name").asText());
     }
 
-    private Stream<Placed> membersOf(String cluster) {
+    private Stream<Placed> membersOf(String cluster, String self) {
         AgentAddress.Reply reply = agent.get(RestartRequests.clusterPath(cluster));
         JsonNode members = reply.body().path("members");
         if (reply.status() != 200 || members.isEmpty()) {
             throw CommandFailure.failed("the members of " + cluster + " are unknown: "
                     + (reply.status() == 200 ? "the agent has found none" : reply.error()));
         }
+        JsonNode watchers = reply.body().path("agents");
+        boolean watchedHere = watchers.isEmpty()
+                || JsonStreams.values(watchers).anyMatch(each -> each.asText().equals(self));
         return JsonStreams.values(members)
-                .map(each -> new Placed(
-                        new Member(cluster, each.path("name").asText()),
-                        serverOf(each),
-                        each.path("in_group").asBoolean(true)));
+                .map(each -> new Placed(new Member(cluster, each.path("name").asText()), serverOf(each, watchedHere)));
     }
 
-    /** A member on loopback runs where the agent does. */
-    private @Nullable String serverOf(JsonNode member) {
+    /** A member on loopback runs where its agent does. An agent before 0.15.0 does not say whether a member is a pod. */
+    private @Nullable String serverOf(JsonNode member, boolean watchedHere) {
         String address = member.path("address").asText("");
-        if (member.path("pod").asBoolean() || !address.startsWith("http")) {
+        if (member.path("pod").asBoolean(true) || !address.startsWith("http")) {
             return null;
         }
         // A path may be redacted, and is then no valid URI.
         String server = UrlHost.host(URI.create(address.replaceFirst("^(\\w+://)(?:[^/]*@)?([^/?]*).*", "$1$2")));
-        return server != null && addresses.isLoopback(server) && !addresses.isLoopback(agent.host())
-                ? agent.host()
-                : server;
+        if (server == null || !addresses.isLocalEverywhere(server)) {
+            return server;
+        }
+        if (!watchedHere) {
+            return null;
+        }
+        return addresses.isLoopback(server) && addresses.isLoopback(agent.host()) ? server : agent.host();
     }
 }

@@ -131,9 +131,7 @@ final class ClusterJson {
                                 plan.catalogue(),
                                 plan.watched(),
                                 observed.config().metrics()));
-        if (observed != null && observed.config().pod() != null) {
-            json.put("pod", true);
-        }
+        json.put("pod", observed != null && observed.config().pod() != null);
         json.put("state", member.state().word());
         json.put("up", member.up());
         put(json, "asked_at", last == null ? null : JsonForm.time(last.askedAt()));

@@ -1482,7 +1482,7 @@ components:
         network: {type: [string, "null"]}
         signals: {type: object, description: Signal values from the last successful scrape., additionalProperties: {type: [number, string]}}
         address: {type: [string, "null"], description: Its URL without secrets.}
-        pod: {type: boolean, description: Present if it was discovered as a Kubernetes pod.}
+        pod: {type: boolean, description: Whether it was discovered as a Kubernetes pod.}
         in_group: {type: boolean, description: Whether its role belongs to the consensus group.}
     Verdict:
       type: object

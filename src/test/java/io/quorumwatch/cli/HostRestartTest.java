@@ -39,6 +39,7 @@ class HostRestartTest {
     @BeforeEach
     void watchTwoClusters(@TempDir Path directory) throws IOException {
         token = "--token-file=" + Files.writeString(directory.resolve("token"), "secret");
+        says("/api/v1/fleet", 200, "{'agent':'a','joined':true}");
         says("/api/v1/clusters", 200, "{'clusters':[{'name':'kv'},{'name':'db'}]}");
         members(
                 KV,
@@ -85,6 +86,7 @@ class HostRestartTest {
         "localhost, 127.0.0.1, 0",
         "localhost, 127.0.0.5, 0",
         "127.0.0.1, localhost, 0",
+        "localhost, 0.0.0.0, 0",
         "127.0.0.2, 127.0.0.3, 2"
     })
     void thisMachineRunsTheMembersOnLoopback(String host, String address, int exitCode) {
@@ -98,11 +100,38 @@ class HostRestartTest {
             strings = {
                 "",
                 "{'name':'pg-0','address':'http://10.1.0.7:8008','pod':true}",
+                "{'name':'pg-0','address':'http://10.1.0.7:8008','pod':true,'in_group':false}",
                 "{'name':'pg-0','address':'eventbus:raft.n1'}",
                 "{'name':'pg-0','address':'http://[fe80::1%25nowhere]:8008'}"
             })
     void aMemberThatCannotBePlacedGivesNoAdvice(String member) {
         members(DB, member);
+
+        assertThat(run(HOST).code()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a, 0", "b, 3"})
+    void aMemberOnAnotherAgentsLoopbackCannotBePlaced(String watcher, int exitCode) {
+        says(
+                DB,
+                200,
+                "{'agents':['" + watcher
+                        + "'],'members':[{'name':'pg-1','pod':false,'address':'http://127.0.0.1:8008'}]}");
+
+        assertThat(run(HOST).code()).isEqualTo(exitCode);
+    }
+
+    @Test
+    void aMemberOfAnAgentThatDoesNotReportPodsCannotBePlaced() {
+        says(DB, 200, "{'members':[{'name':'pg-0','address':'http://10.1.0.7:8008'}]}");
+
+        assertThat(run(HOST).code()).isEqualTo(3);
+    }
+
+    @Test
+    void anAgentThatHasNotJoinedItsFleetGivesNoAdvice() {
+        says("/api/v1/fleet", 200, "{'agent':'a','joined':false}");
 
         assertThat(run(HOST).code()).isEqualTo(3);
     }
@@ -175,7 +204,7 @@ class HostRestartTest {
     }
 
     private void members(String cluster, String members) {
-        says(cluster, 200, "{'members':[" + members + "]}");
+        says(cluster, 200, "{'members':[" + members.replace("{", "{'pod':false,") + "]}");
     }
 
     private void says(String path, int status, String json) {
