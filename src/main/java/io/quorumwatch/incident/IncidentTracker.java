@@ -149,9 +149,9 @@ public final class IncidentTracker extends VerticleBase {
         return OnContext.run(context, () -> {
             if (!windows.equals(next)) {
                 windows = List.copyOf(next);
-                LocalChannel.WINDOWS.publisher(vertx.eventBus()).accept(windows);
                 clusters.values().forEach(cluster -> cluster.lifecycle().useWindows(windows));
             }
+            LocalChannel.WINDOWS.publisher(vertx.eventBus()).accept(windows);
             return Future.succeededFuture();
         });
     }

@@ -18,6 +18,8 @@ import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.config.ConfigLoader;
+import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.Saying;
 import io.quorumwatch.health.SetClock;
@@ -34,6 +36,7 @@ import io.quorumwatch.testing.Aggregators;
 import io.quorumwatch.testing.TestClusters;
 import io.quorumwatch.testing.Waiting;
 import io.vertx.core.Vertx;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -137,6 +140,26 @@ class IncidentTrackerVertxTest {
         }
         assertThat(opened).hasSameSizeAs(many);
         assertThat(board.picture().open()).hasSameSizeAs(many);
+    }
+
+    /** The stored windows are loaded before the state tracker starts. */
+    @Test
+    void repeatsUnchangedWindowsForALateSubscriber() throws Exception {
+        List<Maintenance> windows = ConfigLoader.parse(
+                        "clusters: [{name: acme, profile: etcd, members: [127.0.0.1:1]}]\n"
+                                + "maintenance: [{clusters: [acme], until: '2099-01-01T00:00:00Z'}]",
+                        Path.of("q.yaml"),
+                        TestClusters.VOCABULARY)
+                .maintenance();
+        await(desk.useWindows(windows));
+        BlockingQueue<List<Maintenance>> received = new LinkedBlockingQueue<>();
+        await(LocalChannel.WINDOWS.subscribe(vertx.eventBus(), received::add).completion());
+
+        await(desk.useWindows(windows));
+
+        assertThat(received.poll(Waiting.SECONDS, TimeUnit.SECONDS))
+                .isNotEmpty()
+                .isEqualTo(windows);
     }
 
     @Test

@@ -43,7 +43,7 @@ public final class LocalChannel<T> {
      */
     public static final LocalChannel<List<Approval>> APPROVALS = new LocalChannel<>("quorumwatch.internal.approvals");
 
-    /** The incident tracker, the only sender, publishes the maintenance windows of all clusters here whenever they have changed. */
+    /** The incident tracker, the only sender, publishes the maintenance windows of all clusters here. It repeats them, because it starts first. */
     public static final LocalChannel<List<Maintenance>> WINDOWS = new LocalChannel<>("quorumwatch.internal.windows");
 
     /** From the aggregator to the state tracker, after each update of a cluster that has findings, and once when it has none any more. */
