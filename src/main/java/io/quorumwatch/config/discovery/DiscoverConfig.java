@@ -40,6 +40,11 @@ public record DiscoverConfig(
         return !fileSd.isEmpty() || dnsName != null || kubernetes != null;
     }
 
+    /** Whether a member can leave the sources while it still runs. Kubernetes knows itself whether a pod is gone. */
+    public boolean mayOmitRunningMembers() {
+        return hasSource() && kubernetes == null;
+    }
+
     /** Identifies the cluster in stored state, whatever its name and members are. */
     public String sourceKey() {
         return kubernetes != null ? kubernetes.pods() : fileSd + " " + dnsName + " " + dnsPort;

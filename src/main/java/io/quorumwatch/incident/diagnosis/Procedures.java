@@ -11,6 +11,7 @@ import io.quorumwatch.catalogue.runbook.AgentCommands;
 import io.quorumwatch.catalogue.runbook.Remedy;
 import io.quorumwatch.catalogue.runbook.Restarts;
 import io.quorumwatch.catalogue.runbook.Runbook;
+import io.quorumwatch.config.discovery.DiscoverConfig;
 import io.quorumwatch.desk.diagnosis.Step;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
@@ -328,9 +329,16 @@ public final class Procedures {
         return renderer.select(finding);
     }
 
-    /** The detail {@code kept_stopped} lets a note that starts absent members except those which another step keeps stopped. */
+    /**
+     * The detail {@code kept_stopped} lets a note that starts absent members except those which another step keeps stopped. With
+     * {@code discovered}, it can say how to release a member that discovery keeps.
+     */
     private Step noteOf(Verdict verdict) {
         Step note = Step.about(verdict.condition() + Runbook.NOTE, verdict);
+        DiscoverConfig discover = file.plan().cluster().discover();
+        if (discover != null && discover.mayOmitRunningMembers()) {
+            note = note.with("discovered", "true");
+        }
         List<String> kept = file.members().stream()
                 .filter(member -> !member.answers() && QuorumFacts.mustStayStopped(member, file, now))
                 .map(MemberCase::name)

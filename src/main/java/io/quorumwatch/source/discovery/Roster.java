@@ -245,9 +245,9 @@ final class Roster {
         return lists(report.list(), report.id()) && (list.isEmpty() || (report.hasLeader() && (continues || rebuilt)));
     }
 
-    /** An operator releases such a leader by a {@code committee-size} that the others reach. Kubernetes knows itself whether a pod is gone. */
+    /** An operator releases such a leader by a {@code committee-size} that the others reach. */
     private Predicate<MemberConfig> keptLeaders(ClusterConfig cluster, Found present) {
-        boolean keeps = Objects.requireNonNull(cluster.discover()).kubernetes() == null
+        boolean keeps = Objects.requireNonNull(cluster.discover()).mayOmitRunningMembers()
                 && present.members().size() < cluster.parameters().committeeSize(Integer.MAX_VALUE);
         return member -> keeps
                 && leaders.contains(key(member))

@@ -51,6 +51,7 @@
 "unseen_primary: true": the agent could not see the last leader
 "rejoined: true": it has rejoined
 "kept_stopped": a member must stay stopped
+"discovered": the members come from DNS or a file
 "needed": the quorum needs it
 "unanswered": new connections hang
 "cut_off": one member is cut off

@@ -354,12 +354,22 @@ remedies:
     action: {inspect: network, of: voters}
   # Fencing must not wait for restart advice, so it declares no restart.
   split-brain-risk.note:
-    brief: *split-brain-risk-brief
-    step: >-
-      Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
-      PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there, but only if
-      `patronictl list` shows another node as the leader.
-    action: {stop: member}
+    - if: [detail.discovered]
+      brief: >-
+        Keep clients away from {member} now, or power off {host}: this replaced primary may still accept writes. Copy its data before rejoining
+        discards them. If its host is destroyed, see the full procedure.
+      step: >-
+        Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
+        PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there, but only if
+        `patronictl list` shows another node as the leader. The agent keeps watching it after it has left discovery. If its host is
+        destroyed, release it: reload once with the parameter `committee-size` set to the number of the other nodes.
+      action: {stop: member}
+    - brief: *split-brain-risk-brief
+      step: >-
+        Patroni discards the former primary's newer writes when it rejoins, so copy the data directory first if you need them.
+        PostgreSQL can outlive Patroni. If `SELECT pg_is_in_recovery()` on the former primary returns f, stop it there, but only if
+        `patronictl list` shows another node as the leader.
+      action: {stop: member}
   leader-multiple.first:
     brief: *split-brain-brief
     step: *split

@@ -65,6 +65,18 @@ class NarrowedRefusalsTest {
                 .isEqualTo(outdated);
     }
 
+    @ParameterizedTest
+    @CsvSource({"'discover: {dns: {name: pg.internal}}', true", "'', false"})
+    void aSilentPrimaryThatDiscoveryKeepsComesWithItsRelease(String discover, boolean kept) throws IOException {
+        Replayed run = new EditedRecording("patroni/freeze-patroni-to-end")
+                .configure(text -> text.replaceFirst("(?m)^( +)members:", "$1" + discover + "\n$1members:"))
+                .replay(directory);
+
+        String step = String.valueOf(run.adviceAt(60, "pg-3").nextStep());
+        assertThat(step).contains("may still accept writes");
+        assertThat(step.contains("`committee-size`")).as(step).isEqualTo(kept);
+    }
+
     @Test
     void committeeSizeEndsTheRefusalThatNamesIt() throws IOException {
         String name = "etcd/healthy";
