@@ -86,7 +86,9 @@ public record IncidentFact(
         /** The cluster was already down when the agent first saw it, so its downtime is a lower bound. */
         FOUND_DOWN,
         /** The incident has ended without proof of a recovery. The detail says what was not seen. */
-        UNCONFIRMED;
+        UNCONFIRMED,
+        /** No member accepts the agent's new connections, but the leader has committed entries meanwhile. */
+        KEPT_COMMITTING;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.RequestFailure;
+import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.TlsFault;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
@@ -86,6 +87,7 @@ final class IncidentFacts {
         return Stream.of(
                         present(impact, agentOverloaded).stream().map(fact -> continued(fact, earlier)),
                         outage(impact, earlier).stream(),
+                        keptCommitting(impact, earlier).stream(),
                         addresses(firstSymptomAt.minus(JUST_BEFORE)),
                         changes(firstSymptomAt, earlier).stream())
                 .flatMap(facts -> facts)
@@ -137,6 +139,25 @@ final class IncidentFacts {
                         List.of(),
                         state.timeline().provenStart(outages.get(outages.size() - 1)),
                         null));
+    }
+
+    /** It is kept through pauses between commits, so that the title does not alternate. */
+    private Optional<IncidentFact> keptCommitting(@Nullable Impact impact, List<IncidentFact> earlier) {
+        boolean closed = impact != null
+                && impact.service() == Impact.Service.NOT_SERVING
+                && state.members().stream().allMatch(IncidentFacts::mayBeFirewalled);
+        boolean committed = picture.quorum().basis() == Quorum.Basis.LEADER_COMMITS
+                || (picture.quorum().isHeld()
+                        && earlier.stream().anyMatch(fact -> fact.kind() == Kind.KEPT_COMMITTING));
+        return closed && committed ? Optional.of(IncidentFact.of(Kind.KEPT_COMMITTING, List.of())) : Optional.empty();
+    }
+
+    /** A failed handshake and a lack of descriptors are the server's own evidence. */
+    private static boolean mayBeFirewalled(ObservedMember member) {
+        RequestFailure failure = member.connectionFailure();
+        return failure != null
+                && failure.kind() != RequestFailure.Kind.TLS
+                && !(member.signals().get(Signal.CONNECTION_HEADROOM) <= 0);
     }
 
     /** The start is known if an earlier agent saw it. */

@@ -322,7 +322,15 @@ public final class MessageComposer {
         return guess && !custom ? "" : Objects.requireNonNullElse(leading.fact(), "");
     }
 
+    /** A firewall against the agent and a full listen queue look the same, so neither an outage nor its absence is claimed. */
+    private boolean failsOnlyNewConnections() {
+        return summary.facts().has(Kind.KEPT_COMMITTING) && leading.cause().equals(Condition.CONNECTIONS_FAILING.key());
+    }
+
     private String outageStart() {
+        if (failsOnlyNewConnections()) {
+            return "Writes have still committed meanwhile, but other new clients may fail too.";
+        }
         String time = summary.facts().outageStart();
         if (time.isEmpty()) {
             return "";
@@ -349,7 +357,7 @@ public final class MessageComposer {
         return incident.watched()
                 + switch (summary.service()) {
                     case SERVING -> " is serving";
-                    case NOT_SERVING -> " is down";
+                    case NOT_SERVING -> failsOnlyNewConnections() ? " may not be serving" : " is down";
                     case DATA_AT_RISK -> " may serve wrong data";
                     case UNKNOWN -> " may not be serving";
                 };

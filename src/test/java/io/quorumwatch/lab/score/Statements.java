@@ -156,6 +156,7 @@ public final class Statements {
                     NOT_EVALUATED,
                     FOUND_DOWN,
                     UNCONFIRMED,
+                    KEPT_COMMITTING,
                     PREVIOUS_RESOLUTION -> member -> false;
         };
         boolean contradicted = switch (fact.kind()) {
