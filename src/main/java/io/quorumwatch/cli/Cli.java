@@ -60,6 +60,8 @@ public record Cli(Console console, Map<String, Supplier<Callable<Integer>>> comm
                 ? CommandTree.of(console, commands).execute(withoutArgumentsOfNothing(arguments))
                 : CommandTree.of(console, Map.of(arguments[0], named))
                         .setUnmatchedOptionsArePositionalParams(hasNameWithDash(arguments))
+                        // "-host" would be read as -h, whose exit code approves the restart.
+                        .setPosixClusteredShortOptionsAllowed(!arguments[0].equals("safe-to-restart"))
                         .execute(arguments);
     }
 

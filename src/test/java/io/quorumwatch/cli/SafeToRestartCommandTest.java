@@ -52,6 +52,13 @@ class SafeToRestartCommandTest {
     }
 
     @Test
+    void aMistypedOptionIsNoApproval() {
+        assertThat(cli.run("safe-to-restart", "-host", "db-1", "--url", agent.url())
+                        .code())
+                .isEqualTo(2);
+    }
+
+    @Test
     void aNameMayBeginWithADash() {
         agent.says("/api/v1/clusters/-kv/safe-to-restart", 200, SAFE);
 
