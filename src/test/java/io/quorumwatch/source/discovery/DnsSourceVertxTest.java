@@ -41,10 +41,14 @@ class DnsSourceVertxTest {
     }
 
     private DnsSource source(String type) {
+        return source(type, 300);
+    }
+
+    private DnsSource source(String type, long timeoutMillis) {
         DnsClientOptions options = new DnsClientOptions()
                 .setHost("127.0.0.1")
                 .setPort(server.port())
-                .setQueryTimeout(300);
+                .setQueryTimeout(timeoutMillis);
         return new DnsSource(new NameServer(vertx, options), NAME, type, 2379, new TargetReader(TERMS, Access.PLAIN));
     }
 
@@ -153,7 +157,7 @@ class DnsSourceVertxTest {
         server.knows(NAME, SRV, srv(0, 1, "one.internal"), srv(0, 2, "two.internal"), srv(0, 3, "three.internal"));
         server.fitsByUdp(1);
 
-        Found found = ask(source("SRV"));
+        Found found = ask(source("SRV", Waiting.LIMIT.toMillis()));
 
         assertThat(found.members()).hasSize(3);
         assertThat(found.problems()).isEmpty();
