@@ -705,7 +705,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: writes to the Raft log of the server keep taking over 5 s{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: 'For consul, nomad: It leads, so the writes of every client wait as long, and may time out. Check the disk of the server on its host (`iostat -x 1 5`, `dmesg | tail`), and stop whatever else keeps it busy. For vault: It leads, so the writes of every client wait as long, and may time out. Check the disk of the node on its host (`iostat -x 1 5`, `dmesg | tail`), and stop whatever else keeps it busy. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+          description: 'For consul, nomad: It leads, so the writes of every client wait as long, and may time out. Check the disk of the server on its host (`iostat -x 1 5`, `dmesg | tail`), and move any other load off it. For vault: It leads, so the writes of every client wait as long, and may time out. Check the disk of the node on its host (`iostat -x 1 5`, `dmesg | tail`), and move any other load off it. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchMainNodeUnreachable
         expr: quorumwatch:condition_firing:alerting{condition="main-node-unreachable"}
         labels:

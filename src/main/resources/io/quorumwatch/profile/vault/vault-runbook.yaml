@@ -63,8 +63,8 @@ causes:
     remedy:
       brief: Repair {parameter.storage} first; `quorumwatch explain {parameter.storage}` says how. Do not restart Vault, because it would come back sealed.
       step: >-
-        Repair the storage backend first; `quorumwatch explain {parameter.storage}` says how. Vault recovers by itself when it is back. Restart no
-        running node until then, even one that does not respond, because it would come back sealed.
+        Repair the storage backend first; `quorumwatch explain {parameter.storage}` says how. Vault recovers by itself when it is back. Do not restart
+        a running node until then, even one that does not respond, because it would come back sealed.
       action: {repair: storage, of: none}
   storage-failing:
     summary: Vault cannot use the storage backend that holds its data and elects its active node.

@@ -300,7 +300,7 @@ rules:
     worsened-by-restart: peer
     summary: "writes to the Raft log of {member} keep taking over 5 s"
     description: It leads, so the writes of every client wait as long, and may time out.
-    remedy: Check the disk of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`), and stop whatever else keeps it busy.
+    remedy: Check the disk of {member} on {host} (`iostat -x 1 5`, `dmesg | tail`), and move any other load off it.
     action: {inspect: disk}
     explains: [fsync-slow]
   # Reads also keep requests in flight without commits, but they finish. A hanging plugin looks like a hanging disk, so this is no proof
