@@ -41,7 +41,7 @@ class DnsSourceVertxTest {
     }
 
     private DnsSource source(String type) {
-        return source(type, 300);
+        return source(type, Waiting.LIMIT.toMillis());
     }
 
     private DnsSource source(String type, long timeoutMillis) {
@@ -122,7 +122,7 @@ class DnsSourceVertxTest {
 
     @Test
     void aFailureKeepsWhatIsKnown() throws TimeoutException {
-        DnsSource source = source("A");
+        DnsSource source = source("A", 300);
         server.knows(NAME, A, address("10.0.0.1"));
         List<MemberConfig> known = ask(source).members();
 
@@ -157,7 +157,7 @@ class DnsSourceVertxTest {
         server.knows(NAME, SRV, srv(0, 1, "one.internal"), srv(0, 2, "two.internal"), srv(0, 3, "three.internal"));
         server.fitsByUdp(1);
 
-        Found found = ask(source("SRV", Waiting.LIMIT.toMillis()));
+        Found found = ask(source("SRV"));
 
         assertThat(found.members()).hasSize(3);
         assertThat(found.problems()).isEmpty();
@@ -179,7 +179,7 @@ class DnsSourceVertxTest {
 
     @Test
     void aServerThatAnswersAgainIsBelievedAgain() throws TimeoutException {
-        DnsSource source = source("A");
+        DnsSource source = source("A", 300);
         server.isSilent(true);
         saysInstead(ask(source), DiscoveryFailure.DNS_TIMEOUT);
 
