@@ -99,7 +99,7 @@ final class DeliveryFile {
         if (gap || damaged || content.length == 0 || content[content.length - 1] != '\n') {
             file.markDamaged();
         }
-        boolean incomplete = gap || Files.notExists(marker);
+        boolean incomplete = gap || content.length == 0 || Files.notExists(marker);
         return new DeliveryStore.Content(List.copyOf(found.values()), incomplete);
     }
 

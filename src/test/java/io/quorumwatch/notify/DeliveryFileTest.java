@@ -128,6 +128,14 @@ class DeliveryFileTest {
     }
 
     @Test
+    void anEmptiedFileIsIncomplete() throws IOException {
+        put(opened(), alert("kv", 1));
+        Files.writeString(path(), "");
+
+        assertThat(reopen().incomplete()).isTrue();
+    }
+
+    @Test
     void aFailedWriteMarksItIncompleteUntilOneSucceeds() throws IOException {
         DeliveryFile first = opened();
         put(first, alert("kv", 1));
