@@ -144,7 +144,7 @@ class ClusterRoutesVertxTest {
         assertThat(cluster.getJsonArray("members").getJsonObject(0)).isEqualTo(new JsonObject("""
                         {"answered_at":"2026-05-01T12:00:00.000Z","asked_at":"2026-05-01T12:00:00.000Z","error":null,"failure":"refused",
                          "group":null,"identity":null,"last_seen_at":null,"name":"aggregator","network":null,"role":"aggregator",
-                         "signals":{},"state":"unknown","up":false,"address":null,"in_group":false,
+                         "signals":{},"state":"unknown","up":false,"address":null,"in_group":false,"pod":false,
                          "serving":{"since":"2026-05-01T12:00:00.000Z","state":"unknown"}}
                         """));
         JsonObject leader = cluster.getJsonArray("members").getJsonObject(1);
