@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param diagnoses the class names of the profile's diagnoses
  * @param loggedEvents the keys under {@code logs}
  * @param parameterDefaults the defaults that are single values, as they are written
- * @param storeParameter the parameter of the type {@code store}, or else {@code dcs}
+ * @param storeParameter the parameter of the type {@code store}; null if there is none
  * @param pathSegments the segments of every path that the profile requests
  * @param loopbackCorrection see {@link RestartPolicy#loopbackCorrection}
  * @param interval the default of {@code poll-every}
@@ -35,7 +35,7 @@ public record Declarations(
         List<String> diagnoses,
         Set<String> loggedEvents,
         Map<String, String> parameterDefaults,
-        String storeParameter,
+        @Nullable String storeParameter,
         Set<String> pathSegments,
         String loopbackCorrection,
         LinkSource links,
@@ -125,13 +125,13 @@ public record Declarations(
         return Map.copyOf(defaults);
     }
 
-    private static String readStoreParameter(Layers layers) {
+    private static @Nullable String readStoreParameter(Layers layers) {
         return layers.merged("parameters").entrySet().stream()
                 .filter(parameter ->
                         "store".equals(parameter.getValue().get("type").optionalText()))
                 .map(Map.Entry::getKey)
                 .findFirst()
-                .orElse("dcs");
+                .orElse(null);
     }
 
     private static Set<String> readPathSegments(Layers layers) {

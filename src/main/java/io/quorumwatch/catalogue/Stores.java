@@ -20,6 +20,19 @@ public final class Stores {
     /** Returns the name of the cluster's store, or null if it names none. */
     public static @Nullable String of(WatchPlan plan) {
         String parameter = Declarations.of(plan.catalogue()).storeParameter();
+        return parameter == null ? null : nameIn(plan, parameter);
+    }
+
+    /**
+     * Returns the cluster in the parameter {@code dcs}, or else the store; null if it names neither. Unless that parameter has the type
+     * {@code store}, the profile has not declared that the cluster cannot serve without it.
+     */
+    public static @Nullable String dcsOf(WatchPlan plan) {
+        String dcs = nameIn(plan, "dcs");
+        return dcs == null ? of(plan) : dcs;
+    }
+
+    private static @Nullable String nameIn(WatchPlan plan, String parameter) {
         return plan.cluster().parameters().values().get(parameter) instanceof String name ? name : null;
     }
 

@@ -132,7 +132,7 @@ final class ClusterReader {
         for (String key : parameters.values().keySet()) {
             if (name != null && terms != null && terms.namesCluster(key)) {
                 references.put(parameterSection.find(key), name);
-                if (terms.parameters().get(key) == ParameterType.STORE) {
+                if (terms.parameters().get(key) == ParameterType.STORE || key.equals("dcs")) {
                     stores.put(name, parameterSection.find(key));
                 }
             }

@@ -103,7 +103,7 @@ public final class RecoveryPlanner {
                         && survey.survivors().stream()
                                 .anyMatch(member -> member.name().equals(verdict.subject())));
         Plan plan = book.plans().get(loss(led));
-        String name = Stores.of(cluster.state().plan());
+        String name = Stores.dcsOf(cluster.state().plan());
         return new Refusals(survey, request, led, dcsUnreachable, name != null && dcs.isDown(name) ? name : null)
                 .first()
                 .map(refusal -> refusal.reason() == Refusal.MAJORITY_SURVIVES && plan != null

@@ -16,7 +16,7 @@ record DcsChecks(RestartCase restart, AdviceComposer composer, DcsHealth health)
             return Optional.empty();
         }
         String target = restart.target().name();
-        String dcs = Stores.of(restart.state().plan());
+        String dcs = Stores.dcsOf(restart.state().plan());
         return (dcs == null ? checkPublished(target) : checkWatched(dcs, target))
                 .map(message -> composer.advice(Reason.PROFILE_CONSTRAINT, List.of(target), message));
     }

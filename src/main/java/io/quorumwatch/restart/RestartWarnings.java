@@ -42,7 +42,7 @@ record RestartWarnings(
         if (causesOutage()) {
             warnings.add("This restart causes an outage, which pages if it lasts, even with --silence.");
         }
-        if (policy().needsDcs(target.signals()) && Stores.of(state.plan()) == null) {
+        if (policy().needsDcs(target.signals()) && Stores.dcsOf(state.plan()) == null) {
             warnings.add(
                     "The DCS was not checked: make sure that it accepts writes, or name its cluster in the parameter dcs.");
         }

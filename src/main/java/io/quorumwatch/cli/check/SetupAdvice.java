@@ -65,6 +65,7 @@ final class SetupAdvice {
         SetupChecks.StoreHint hint = profile.json().setup().store();
         String parameter = Declarations.of(profile.catalogue()).storeParameter();
         if (hint == null
+                || parameter == null
                 || cluster.parameters().values().containsKey(parameter)
                 || scrapes.stream()
                         .flatMap(scrape -> scrape.page().samples().stream())

@@ -16,7 +16,7 @@ record DcsDiagnosis(DcsHealth health) implements Diagnosis {
 
     @Override
     public List<Hypothesis> consider(CaseFile file, Instant now) {
-        String dcs = Stores.of(file.plan());
+        String dcs = Stores.dcsOf(file.plan());
         String cause = file.runbook().causeWith(Behaviour.DCS_OUTAGE);
         if (dcs == null || cause == null || !health.isDown(dcs)) {
             return List.of();
