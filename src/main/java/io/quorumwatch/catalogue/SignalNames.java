@@ -44,6 +44,9 @@ public final class SignalNames {
     /** The member has peers, but its metrics have nothing about Raft. */
     public static final String RAFT_METRICS_MISSING = "raft-metrics-missing";
 
+    /** The member leads a cluster that replicates from another, so it accepts no writes. */
+    public static final String STANDBY_LEADER = "standby-leader";
+
     private SignalNames() {}
 
     /** The signal that accompanies a {@code mostly-failing} one, and stays 1 until attempts succeed again. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.Nulls;
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.config.AllowedHosts;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -66,6 +67,9 @@ final class Roster {
     /** The members that led when they last responded, and have not been seen stopped since. */
     private final Set<String> leaders = ConcurrentHashMap.newKeySet();
 
+    /** When each member last responded as the leader. */
+    private final Map<String, Instant> ledAt = new ConcurrentHashMap<>();
+
     private List<Listed> list = List.of();
     private List<MemberConfig> discovered = List.of();
     private List<MemberConfig> watched = List.of();
@@ -119,13 +123,26 @@ final class Roster {
 
     /** Returns whether the member is no longer a leader to keep. A server that passes a check has outlived its manager. */
     private boolean trackLeader(MemberConfig member, MemberReading reading) {
-        if (reading.seen() && reading.signals().isTrue(Signal.LEADS)) {
-            leaders.add(key(member));
+        String key = key(member);
+        if (reading.seen()
+                && reading.signals().isTrue(Signal.LEADS)
+                && !reading.signals().isTrue(SignalNames.STANDBY_LEADER)) {
+            leaders.add(key);
+            ledAt.put(key, reading.answeredAt());
             return false;
         }
-        boolean stopped = reading.provesProcessGone()
-                && reading.status().checks().stream().noneMatch(ClientCheck::passed);
-        return (reading.seen() || stopped) && leaders.remove(key(member));
+        List<ClientCheck> checks = reading.status().checks();
+        boolean stopped = checks.stream().noneMatch(ClientCheck::passed)
+                && (reading.provesProcessGone() || wasRefusedSince(checks, ledAt.getOrDefault(key, Instant.MAX)));
+        return (reading.seen() || stopped) && leaders.remove(key);
+    }
+
+    /** A host can go down so soon after its server has stopped that only a client check finds the port closed. */
+    private static boolean wasRefusedSince(List<ClientCheck> checks, Instant since) {
+        return checks.stream()
+                .anyMatch(check -> check.kind() == ClientCheck.Kind.CONNECT
+                        && check.fault() == ClientCheck.Fault.REFUSED
+                        && check.at().isAfter(since));
     }
 
     /** {@code scrapedAt} is null for a scrape outside the schedule, whose failure does not count. */
@@ -188,7 +205,7 @@ final class Roster {
         }
         watched = all.members();
         known.addAll(keys(watched));
-        Stream.of(ids, reports).forEach(map -> map.keySet().retainAll(known));
+        Stream.of(ids, reports, ledAt).forEach(map -> map.keySet().retainAll(known));
         failing.retainAll(known);
         leaders.retainAll(known);
         incomplete = !absent.isEmpty()

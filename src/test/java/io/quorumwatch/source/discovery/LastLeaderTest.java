@@ -21,6 +21,8 @@ import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The scrapes of real faults of Patroni, up to the first member's tenth failure in a row. That member then leaves DNS. */
 @Tag("simulation")
@@ -56,6 +58,22 @@ class LastLeaderTest {
         MemberConfig lost = play("kill-leader");
 
         assertThat(resolve("", others)).doesNotContain(lost);
+    }
+
+    /** Patroni's own port closes only at the third scrape, for a second before the host goes down. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void aPrimaryIsDroppedOnceItsServerHasRefusedAClient(int failures, boolean kept) throws Exception {
+        List<MemberConfig> nodes = play("clean-reboot", failures);
+
+        assertThat(resolve("", others)).containsExactlyInAnyOrderElementsOf(kept ? nodes : others);
+    }
+
+    @Test
+    void theLeaderOfAStandbyClusterIsNotKept() throws Exception {
+        var unused = play("standby-leader-not-streaming", Integer.MAX_VALUE);
+
+        assertThat(roster.state().leaders()).isEmpty();
     }
 
     @Test
