@@ -10,6 +10,11 @@ public final class HeapRoom {
 
     private static final long BASE_BYTES = 64 * MEGABYTE;
 
+    /** What stays after a full collection. */
+    private static final long LIVE_MEMBER_BYTES = 96 * 1024;
+
+    private static final long LIVE_BASE_BYTES = 24 * MEGABYTE;
+
     private static final long YAML_NODE_BYTES = 200;
 
     private HeapRoom() {}
@@ -21,7 +26,7 @@ public final class HeapRoom {
 
     /** Whether the members are so many that this heap would not last, even without the headroom of the estimate. */
     public static boolean isExhaustedBy(int members, long heapBytes) {
-        return members > members(Math.min(heapBytes, Long.MAX_VALUE / 2) * 2);
+        return LIVE_BASE_BYTES + members * LIVE_MEMBER_BYTES > heapBytes;
     }
 
     /** Returns how many keys and values of a file can be parsed beside what is running. They may take a quarter of the heap. */

@@ -32,6 +32,8 @@ class PrerequisitesTest {
         assertThatThrownBy(() -> Prerequisites.checkHeap(large, small, HEAP))
                 .hasMessageContainingAll("600 members", "-Xmx");
         assertThatCode(() -> Prerequisites.checkHeap(crowded, small, HEAP)).doesNotThrowAnyException();
+        assertThatCode(() -> Prerequisites.checkHeap(withMembers(6), small, 32L << 20))
+                .doesNotThrowAnyException();
         assertThatCode(() -> Prerequisites.checkHeap(large, large, HEAP)).doesNotThrowAnyException();
     }
 }
