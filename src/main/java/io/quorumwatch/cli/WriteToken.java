@@ -1,11 +1,7 @@
 package io.quorumwatch.cli;
 
 import io.quorumwatch.cli.console.CommandFailure;
-import io.quorumwatch.config.SecretText;
-import io.quorumwatch.internal.disk.DiskTrouble;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import io.quorumwatch.cli.console.SecretFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -14,7 +10,6 @@ import picocli.CommandLine.Option;
 final class WriteToken {
 
     private static final String VARIABLE = "QUORUMWATCH_TOKEN";
-    private static final int MAX_BYTES = 4096;
 
     @Option(
             names = "--token-file",
@@ -28,23 +23,16 @@ final class WriteToken {
     }
 
     String read() {
-        String token = file == null ? System.getenv(VARIABLE) : read(file);
+        String token = file == null ? System.getenv(VARIABLE) : SecretFile.read("--token-file", file);
         if (token == null) {
             throw CommandFailure.usage(
                     "a token is required: set http.write-token-file on the agent, and pass the same token with --token-file FILE or "
                             + VARIABLE);
         }
-        if (token.length() > MAX_BYTES || !token.strip().matches("[ -~]+")) {
-            throw CommandFailure.usage("the token must be one line of 1 to " + MAX_BYTES + " ASCII characters");
+        if (token.length() > SecretFile.MAX_BYTES || !token.strip().matches("[ -~]+")) {
+            throw CommandFailure.usage(
+                    "the token must be one line of 1 to " + SecretFile.MAX_BYTES + " ASCII characters");
         }
         return token.strip();
-    }
-
-    private static String read(Path file) {
-        try (InputStream in = Files.newInputStream(file)) {
-            return SecretText.of(in.readNBytes(MAX_BYTES + 1));
-        } catch (IOException failure) {
-            throw CommandFailure.usage("--token-file: " + DiskTrouble.of(failure));
-        }
     }
 }

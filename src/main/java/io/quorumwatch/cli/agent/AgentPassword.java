@@ -1,11 +1,6 @@
 package io.quorumwatch.cli.agent;
 
-import io.quorumwatch.cli.console.CommandFailure;
-import io.quorumwatch.config.SecretText;
-import io.quorumwatch.internal.disk.DiskTrouble;
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import io.quorumwatch.cli.console.SecretFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -14,8 +9,6 @@ import picocli.CommandLine.Option;
 final class AgentPassword {
 
     static final String VARIABLE = "QUORUMWATCH_PASSWORD";
-
-    private static final int MAX_BYTES = 4096;
 
     @Option(
             names = "--password-file",
@@ -30,13 +23,6 @@ final class AgentPassword {
     /** Returns null if there is none. */
     @Nullable
     String read() {
-        if (file == null) {
-            return System.getenv(VARIABLE);
-        }
-        try (InputStream in = Files.newInputStream(file)) {
-            return SecretText.of(in.readNBytes(MAX_BYTES));
-        } catch (IOException failure) {
-            throw CommandFailure.usage("--password-file: " + DiskTrouble.of(failure));
-        }
+        return file == null ? System.getenv(VARIABLE) : SecretFile.read("--password-file", file);
     }
 }
