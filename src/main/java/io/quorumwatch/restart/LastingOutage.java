@@ -1,5 +1,7 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.Verdict;
+
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.restart.RestartAdvice.Reason;
@@ -16,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which refusals stop promising an end once the cluster has been down for a while. Such a refusal can wait for the very restart that
  * it refuses, and only a person may know that.
  *
- * <p>The same holds once the member itself has put the service in doubt for that long. The refusal then says what the restart would cost, and still
- * exits with 1.
+ * <p>The same holds once the member itself has put the service in doubt for that long, or has paged a person for it. The refusal then says what
+ * the restart would cost, and still exits with 1.
  */
 record LastingOutage(ClusterState state, RestartConditions conditions, Instant now) {
 
@@ -29,9 +31,7 @@ record LastingOutage(ClusterState state, RestartConditions conditions, Instant n
      * names a member that is making progress.
      */
     boolean outlasts(Reason reason, List<String> blocking, String target) {
-        Service service = state.service(now);
-        Instant since = service.fails() ? service.since() : conditions.putsServiceInDoubtSince(target);
-        if (since == null || now.isBefore(since.plus(DURATION))) {
+        if (!hasLasted(target)) {
             return false;
         }
         return switch (reason) {
@@ -42,6 +42,19 @@ record LastingOutage(ClusterState state, RestartConditions conditions, Instant n
             case UNSTABLE, NO_SUCCESSOR, NEEDED_TO_COMMIT, SETTING_UNKNOWN -> true;
             default -> RefusalEnd.lastsWithFault(reason);
         };
+    }
+
+    private boolean hasLasted(String target) {
+        Service service = state.service(now);
+        List<Verdict> doubts = conditions.puttingServiceInDoubt(target);
+        return doubts.stream().anyMatch(doubt -> doubt.severity().pages())
+                || (service.fails()
+                        ? isOld(service.since())
+                        : doubts.stream().anyMatch(doubt -> isOld(doubt.since())));
+    }
+
+    private boolean isOld(@Nullable Instant since) {
+        return since != null && !now.isBefore(since.plus(DURATION));
     }
 
     private static boolean makesProgress(@Nullable ObservedMember member) {

@@ -107,15 +107,12 @@ final class RestartConditions {
                 .findFirst();
     }
 
-    /** Since when a condition of this member has made it unknown whether the cluster serves, or null. */
-    @Nullable
-    Instant putsServiceInDoubtSince(String member) {
+    /** The conditions of this member that make it unknown whether the cluster serves. */
+    List<Verdict> puttingServiceInDoubt(String member) {
         return verdicts.stream()
                 .filter(verdict -> member.equals(verdict.subject()) && verdict.firing() && !verdict.recovering())
                 .filter(verdict -> plan.availability(verdict.condition()) == Availability.UNKNOWN)
-                .map(Verdict::since)
-                .findFirst()
-                .orElse(null);
+                .toList();
     }
 
     boolean isDataAtRisk(Verdict verdict) {

@@ -319,8 +319,9 @@ rules:
     summary: "requests pile up on {member}, and nothing is committed"
     description: More than {threshold} requests are waiting, their number grows, and few finish.
     remedy: >-
-      Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it does,
-      `vault read sys/in-flight-req` shows which requests wait.
+      Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it hangs, an unsealed majority
+      takes over only once the process of {member} has ended, which can need SIGKILL. Otherwise `vault read sys/in-flight-req` shows which
+      requests wait.
     action: {inspect: [disk, status]}
     explains: [no-serving-member, member-not-serving]
   autopilot-unhealthy:
