@@ -1,5 +1,8 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.StoreDoubt;
+
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.WatchPlan;
@@ -34,7 +37,7 @@ final class ImpactRule {
                 .anyMatch(latest -> latest != null && latest.answeredAt().isAfter(oldest));
     }
 
-    static Impact of(ClusterState state, Readiness readiness, Instant now) {
+    static Impact of(ClusterState state, Readiness readiness, DcsHealth dcs, Instant now) {
         Map<String, String> members = new HashMap<>();
         for (ObservedMember member : state.members()) {
             Serving serving = state.serving(member.name(), now);
@@ -51,6 +54,7 @@ final class ImpactRule {
         // The last scrape of a survivor can still show the leader that it is about to lose.
         boolean doubted = state.findings().lacksRoundAfterDowntime(state.timeline())
                 || mayLockOutClients(state)
+                || StoreDoubt.of(state, dcs) != null
                 || (state.plan().needsQuorum()
                         && quorum.applies()
                         && quorum.voters().count(voter -> voter.has(Presence.Witness.MAJORITY_COMMITS)) == 0

@@ -332,7 +332,7 @@ public final class IncidentLifecycle {
         Impact impact = before == null || ImpactRule.isObservable(file.state(), now)
                 ? barrier.call(
                         "impact assessment",
-                        () -> ImpactRule.of(file.state(), readiness, now),
+                        () -> ImpactRule.of(file.state(), readiness, dcs, now),
                         () -> new Impact(Impact.Service.UNKNOWN, Map.of()))
                 : before.impact();
         timer.update(file.state(), chores.timed(active), now);

@@ -49,11 +49,19 @@ public final class Answers {
     private static final Set<String> BACKUP = Set.of(Backup.CONDITION, Backup.UNREADABLE);
 
     private final ClusterSnapshot cluster;
+    private final @Nullable String downStore;
     private final WatchPlan plan;
     private final Instant now;
     private final CurrentValues values;
 
+    /** Answers from the cluster's own evidence alone. */
     public Answers(ClusterSnapshot cluster, Instant now) {
+        this(cluster, null, now);
+    }
+
+    /** {@code downStore} is the store whose outage puts the cluster's service in doubt, or null. */
+    public Answers(ClusterSnapshot cluster, @Nullable String downStore, Instant now) {
+        this.downStore = downStore;
         this.cluster = cluster;
         this.now = now;
         plan = cluster.state().plan();
@@ -261,6 +269,9 @@ public final class Answers {
             if (!service.ready()) {
                 return Objection.of(State.NO, "it has not been seen serving since the outage began");
             }
+        }
+        if (downStore != null) {
+            return unknown("needs its store " + downStore + ", which is down");
         }
         if (!service.serves() || cluster.state().timeline().kind() != ServiceTimeline.Kind.SERVING) {
             return unknown(

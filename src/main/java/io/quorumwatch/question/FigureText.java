@@ -35,9 +35,16 @@ public final class FigureText {
     private final CurrentValues values;
     private final ClusterState state;
     private final VerdictTable table;
+    private final boolean storeDown;
     private final Instant now;
 
     public FigureText(ClusterSnapshot cluster, Instant now) {
+        this(cluster, false, now);
+    }
+
+    /** {@code storeDown} says that the cluster's store is proven down, so that spare members do not help. */
+    public FigureText(ClusterSnapshot cluster, boolean storeDown, Instant now) {
+        this.storeDown = storeDown;
         values = new CurrentValues(cluster, now);
         state = cluster.state();
         table = cluster.table();
@@ -140,7 +147,7 @@ public final class FigureText {
         double failures = spare.isPresent()
                 ? spare.getAsInt()
                 : values.evidence(Condition.QUORUM_MARGIN.key(), Figures.FAILURE_TOLERANCE);
-        if (Double.isNaN(failures) || !state.service(now).serves() || isNotReady()) {
+        if (Double.isNaN(failures) || !state.service(now).serves() || isNotReady() || storeDown) {
             return "";
         }
         return "tolerates " + (failures == 0 ? "no" : plain(failures)) + (failures > 1 ? " failures" : " failure");

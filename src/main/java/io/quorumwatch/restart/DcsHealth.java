@@ -1,5 +1,8 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.catalogue.Stores;
+import io.quorumwatch.catalogue.WatchPlan;
+
 import io.quorumwatch.bus.HealthReport;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +20,12 @@ public interface DcsHealth {
     /** Whether the cluster is proven not to serve, which is more than a doubt. */
     default boolean isDown(String cluster) {
         return false;
+    }
+
+    /** Whether this cluster names a store that {@linkplain #isDown is down}. */
+    default boolean isStoreDown(WatchPlan dependent) {
+        String store = Stores.of(dependent);
+        return store != null && isDown(store);
     }
 
     /** Reads the components of the cluster, which do not depend on whether it is critical. A cluster without any is unknown. */

@@ -1,5 +1,8 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.StoreDoubt;
+
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.question.Answers;
@@ -14,9 +17,9 @@ final class AnswersJson {
 
     private AnswersJson() {}
 
-    static Map<String, Object> of(ClusterSnapshot cluster, Instant now) {
-        Answers answers = new Answers(cluster, now);
-        FigureText figures = new FigureText(cluster, now);
+    static Map<String, Object> of(ClusterSnapshot cluster, DcsHealth stores, Instant now) {
+        Answers answers = new Answers(cluster, StoreDoubt.of(cluster.state(), stores), now);
+        FigureText figures = new FigureText(cluster, stores.isStoreDown(cluster.state().plan()), now);
         List<?> answered = answers.all().stream()
                 .map(answer -> new TreeMap<>(Map.of(
                         "key", answer.question().key(),

@@ -1,5 +1,9 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.WatchedDcs;
+import io.quorumwatch.bus.Figures;
+
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.bus.ComponentHealth;
 import io.quorumwatch.bus.HealthReport;
@@ -160,6 +164,11 @@ final class ClusterDirectory {
                 now);
     }
 
+    /** The health of the clusters that others depend on. */
+    DcsHealth stores() {
+        return new WatchedDcs(sources.health().report(), sources.incidents()::open);
+    }
+
     private WindowJson windows(Instant now) {
         return new WindowJson(sources.maintenance().schedule(), sources.incidents(), now);
     }
@@ -196,8 +205,9 @@ final class ClusterDirectory {
             Instant now) {
         HealthReport own = healthOf(name, health, now);
         HealthStatus status = own.status();
+        WatchPlan plan = plan(name);
         JsonObject json = new JsonObject(new TreeMap<>())
-                .mergeIn(summary == null ? ClusterSummary.unknown(name, plan(name)) : summary)
+                .mergeIn(summary == null ? ClusterSummary.unknown(name, plan) : summary)
                 .put("status", (summary == null ? HealthStatus.NOT_READY : status).word())
                 .put("down", summary != null && isDown(name, own, incident))
                 .put("stale", summary == null)
@@ -215,10 +225,14 @@ final class ClusterDirectory {
                                 ? null
                                 : IncidentJson.brief(
                                         incident,
-                                        plan(name),
+                                        plan,
                                         status,
                                         sources.incidents().activity()))
                 .put("maintenance", windows.ofCluster(name));
+        if (plan != null && json.getValue(Figures.FAILURE_TOLERANCE) != null && stores().isStoreDown(plan)) {
+            // Without its store, no member can take over from another.
+            json.put(Figures.FAILURE_TOLERANCE, 0);
+        }
         json.mergeIn(DeliveryJson.waiting(sources, name, now));
         json.remove(ClusterSummary.BLIND_SPOTS);
         json.remove(ClusterSummary.WRONG_DATA);

@@ -1,5 +1,7 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.restart.DcsHealth;
+
 import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.JsonForm;
@@ -33,9 +35,9 @@ final class ClusterJson {
     private ClusterJson() {}
 
     /** One cluster with everything that is known about it. */
-    static Map<String, Object> whole(ClusterSnapshot cluster, Map<String, Object> overviewEntry, Instant now) {
+    static Map<String, Object> whole(ClusterSnapshot cluster, Map<String, Object> overviewEntry, DcsHealth stores, Instant now) {
         Map<String, Object> json = new TreeMap<>(overviewEntry);
-        json.putAll(AnswersJson.of(cluster, now));
+        json.putAll(AnswersJson.of(cluster, stores, now));
         WatchPlan plan = cluster.state().plan();
         Map<String, Object> terms = new TreeMap<>();
         TERMS.forEach(term -> terms.put(term, plan.catalogue().term(term)));

@@ -1,5 +1,12 @@
 package io.quorumwatch.cli.replay;
 
+import io.quorumwatch.incident.IncidentLifecycle;
+import io.quorumwatch.incident.Readiness;
+import io.quorumwatch.question.Answer;
+import io.quorumwatch.question.Answers;
+import io.quorumwatch.question.FigureText;
+import io.quorumwatch.restart.StoreDoubt;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -95,6 +102,32 @@ class VaultStorageTest {
                 .isEqualTo(kept);
     }
 
+    @ParameterizedTest
+    @CsvSource({"no-leader, secrets may not be serving: its storage backend is down", "cannot-see, 'secrets is serving, but'"})
+    void noTitleClaimsServiceWhileTheStoreIsProvenDown(String failure, String title) throws InvalidConfigException {
+        begin("storage: catalog");
+        scrape(20, ScrapeFailure.TIMEOUT, 200);
+        IncidentLifecycle lifecycle = new IncidentLifecycle(watch.snapshot().state().plan());
+        boolean unused = lifecycle.accept(watch.snapshot().state());
+        watch.snapshot().verdicts().forEach(lifecycle::accept);
+        lifecycle.accept(report(failure));
+        lifecycle.accept(Readiness.READY);
+
+        assertThat(lifecycle.evaluate(now).summary()).startsWith(title);
+    }
+
+    @Test
+    void nodesThatLookHealthyProveNoServiceWhileTheStoreIsDown() throws InvalidConfigException {
+        begin("storage: catalog");
+
+        assertThat(service(store(null)).state()).isEqualTo(Answer.State.YES);
+        assertThat(service(store("cannot-see")).state()).isEqualTo(Answer.State.YES);
+        Answer doubted = service(store("no-leader"));
+        assertThat(doubted.state()).isEqualTo(Answer.State.UNKNOWN);
+        assertThat(doubted.reasons()).containsExactly("needs its store catalog, which is down");
+        assertThat(new FigureText(watch.snapshot(), true, now).of(doubted.question())).doesNotContain("tolerates");
+    }
+
     @Test
     void aCycleOfStoresIsRejected() {
         String cluster =
@@ -120,10 +153,18 @@ class VaultStorageTest {
         return RestartAdvice.of(watch.snapshot(), node, now, Instant.MIN, store);
     }
 
+    private Answer service(DcsHealth store) {
+        return new Answers(watch.snapshot(), StoreDoubt.of(watch.snapshot().state(), store), now).all().get(0);
+    }
+
     private static DcsHealth store(@Nullable String failure) {
+        return DcsHealth.in(report(failure));
+    }
+
+    private static HealthReport report(@Nullable String failure) {
         HealthStatus status = failure == null ? HealthStatus.READY : HealthStatus.NOT_READY;
         ComponentHealth service = new ComponentHealth("catalog/service", status, failure, START, START, true, Map.of());
-        return DcsHealth.in(Aggregate.of(new TreeMap<>(Map.of(service.name(), service)), START, Map.of()));
+        return Aggregate.of(new TreeMap<>(Map.of(service.name(), service)), START, Map.of());
     }
 
     private void begin(String parameters) throws InvalidConfigException {
