@@ -1,5 +1,7 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.state.Membership;
+
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.restart.RestartAdvice.Reason;
@@ -15,8 +17,6 @@ import java.util.stream.Collectors;
  * complete a change, so those that keep a leader are approved.
  */
 record DifferingLists(RestartCase restart, AdviceComposer composer) {
-
-    private static final String CAPABILITY = "configured-member-list";
 
     /** A serving member, and the ids of the voters on its own list. */
     record Vote(String id, Set<String> voters) {}
@@ -46,7 +46,7 @@ record DifferingLists(RestartCase restart, AdviceComposer composer) {
     }
 
     private Optional<String> obstacle(List<ObservedMember> reporting) {
-        if (!restart.state().plan().catalogue().has(CAPABILITY)) {
+        if (!restart.state().plan().catalogue().has(Membership.CONFIGURED_LISTS)) {
             return Optional.of(
                     "This ends when they agree, as they do soon after a change. If they do not, compare the list on each.");
         }

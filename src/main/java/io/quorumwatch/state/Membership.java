@@ -44,6 +44,9 @@ public record Membership(
         List<String> removed,
         List<MemberStatus.Peer> unwatched) {
 
+    /** The capability of a system whose members each read their list from their own configuration. */
+    public static final String CONFIGURED_LISTS = "configured-member-list";
+
     public Membership {
         group = Set.copyOf(group);
         voters = Set.copyOf(voters);

@@ -30,11 +30,6 @@ final class QuorumHistory implements History {
         return view.state().picture(now, new Restored(false, restoredOutside)).quorum();
     }
 
-    /** How many more voters may fail. */
-    static int tolerance(ClusterView view, Quorum quorum) {
-        return view.plan().serviceNeeds().everyMember() ? 0 : quorum.margin().tolerance();
-    }
-
     /** Why too few voters have joined to say anything about the group. */
     static UnknownReason whyUnseen(ClusterView view, Voters voters) {
         if (!view.allLooked()) {
@@ -55,7 +50,7 @@ final class QuorumHistory implements History {
                 .number("largest_fragment", quorum.connected())
                 .number("majority", voters.majority())
                 .number(Figures.COMMITTEE_SIZE, voters.total())
-                .number(Figures.FAILURE_TOLERANCE, tolerance(view, quorum))
+                .number(Figures.FAILURE_TOLERANCE, FailureTolerance.of(view.state(), quorum, now))
                 .with("limited_by", limit == null ? null : limit.word())
                 .number("gone", voters.absent())
                 .number("unseen", voters.unseen())

@@ -25,7 +25,7 @@ final class QuorumMargin implements Rule {
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
         Quorum quorum = history.quorum(now, view);
-        int tolerance = QuorumHistory.tolerance(view, quorum);
+        int tolerance = FailureTolerance.of(view.state(), quorum, now);
         Supplier<Map<String, Object>> evidence = () -> QuorumHistory.evidence(now, view, quorum);
         if (quorum.status() == Quorum.Status.UNKNOWN) {
             findings.reportUnknown(QUORUM_MARGIN, null, QuorumHistory.whyUnseen(view, quorum.voters()), evidence);

@@ -117,6 +117,8 @@ signals:
   standby-cluster: [{request: config, query: "!!(standby_cluster.host || standby_cluster.port || standby_cluster.restore_command)", by-one-member: true}]
   loop-stuck: [{request: liveness, equals: 503}]
   failsafe: [{request: status, field: /failsafe_mode_is_active, missing: 0}]
+  # In failsafe mode, the primary demotes itself unless every replica answers its calls.
+  needs-every-member: [{request: status, field: /failsafe_mode_is_active, missing: 0, only-when-leading: true, by-one-member: true}]
   # The setting matters without the DCS. A node then reports no lock, and its last response to /config may be outdated.
   may-use-failsafe:
     - {request: status, query: "cluster_unlocked || null"}

@@ -82,7 +82,7 @@ public final class EditedRecording {
         return states.get(states.size() - 1);
     }
 
-    private void write(Path directory) throws IOException {
+    void write(Path directory) throws IOException {
         Files.writeString(directory.resolve("quorumwatch.yaml"), configuration);
         try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(directory.resolve("pages.jsonl.gz")))) {
             for (JsonObject scrape : scrapes) {
