@@ -1,5 +1,7 @@
 package io.quorumwatch.incident;
 
+import io.quorumwatch.state.member.AuthorityExpiry;
+
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HeldBackBy;
@@ -110,11 +112,11 @@ final class ConditionState {
         firing = true;
     }
 
-    /** Whether a crash loop paged only for lack of a responding peer, and warns again. */
+    /** Whether it paged only in doubt, and now warns: a crash loop without a responding peer, or a CA that has proven to be an old copy. */
     private boolean endsDoubt(Verdict verdict) {
-        return Condition.CRASH_LOOP.isOf(verdict)
-                && lastFiring.evidence().containsKey(Figures.NO_PEER_RESPONDS)
-                && !verdict.severity().pages();
+        boolean peerResponds = Condition.CRASH_LOOP.isOf(verdict) && lastFiring.evidence().containsKey(Figures.NO_PEER_RESPONDS);
+        boolean oldCopy = Condition.CERTIFICATE_EXPIRING.isOf(verdict) && verdict.evidence().containsKey(AuthorityExpiry.OUTDATED_EVIDENCE);
+        return (peerResponds || oldCopy) && !verdict.severity().pages();
     }
 
     /**

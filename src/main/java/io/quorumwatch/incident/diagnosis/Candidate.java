@@ -1,5 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
+import io.quorumwatch.state.member.AuthorityExpiry;
+
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.runbook.Cause;
@@ -89,8 +91,11 @@ public record Candidate(
         return explained.stream().anyMatch(verdict -> is(verdict.condition()));
     }
 
-    /** The members or links that it points to. */
+    /** The members or links that it points to. The agent's {@code ca-file} is no member's fault, whichever handshake has shown its expiry. */
     public Stream<String> subjects() {
+        if (step.details().containsKey(AuthorityExpiry.EVIDENCE)) {
+            return Stream.empty();
+        }
         return is(Cause.UNKNOWN)
                 ? explained.stream().flatMap(verdict -> UnknownCause.lateMembers(verdict).stream())
                 : Stream.ofNullable(CauseId.isClusterWide(id.cause()) ? step.member() : id.subject());

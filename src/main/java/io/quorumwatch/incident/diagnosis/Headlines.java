@@ -1,5 +1,7 @@
 package io.quorumwatch.incident.diagnosis;
 
+import java.util.Objects;
+
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Catalogue;
@@ -38,7 +40,7 @@ public final class Headlines {
         return catalogue.section(Headlines.class, (layers, unused) -> new Headlines(layers));
     }
 
-    /** The key of the cause's headline. A variant of its step can have its own, and so can a signal that its member reports. */
+    /** The key of the cause's headline. A variant of its step can have its own, and so can a flag in its evidence, or a signal that its member reports. */
     public String keyOf(Candidate cause, CaseFile file) {
         String key = cause.id().cause();
         String variant = cause.step().remedy();
@@ -48,9 +50,14 @@ public final class Headlines {
         MemberCase member = file.member(cause.id().subject());
         MemberReading reading = member == null || cause.phase() != Phase.PRESENT ? null : member.page();
         return templates.subMap(key + ".", key + "/").keySet().stream()
-                .filter(each -> reading != null && reading.signals().get(each.substring(key.length() + 1)) > 0)
+                .filter(each -> holds(each.substring(key.length() + 1), cause, reading))
                 .findFirst()
                 .orElse(key);
+    }
+
+    private static boolean holds(String name, Candidate cause, @Nullable MemberReading reading) {
+        return Objects.equals(cause.step().details().get(name), true)
+                || (reading != null && reading.signals().get(name) > 0);
     }
 
     /** Returns null for the cause {@code unknown}. */

@@ -15,6 +15,9 @@ public final class AuthorityExpiry {
     /** Marks the evidence of {@code certificate-expiring} that is about this certificate. */
     public static final String EVIDENCE = "ca_file";
 
+    /** Marks that evidence once the file is {@linkplain #isOutdated proven to be an old copy}. */
+    public static final String OUTDATED_EVIDENCE = "ca_file_outdated";
+
     private static final String SIGNAL = "ca-file-expiry";
     private static final String OUTDATED = "ca-file-outdated";
 

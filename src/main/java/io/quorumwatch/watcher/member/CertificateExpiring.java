@@ -70,10 +70,10 @@ final class CertificateExpiring implements ScrapedMemberRule {
         Instant own = ownExpiry(reading.status());
         double warningHours = plan.limit(Limit.CERTIFICATE_WARNING_HOURS);
         if (verified != null && hoursUntil(verified.expiry(), now) < plan.limit(Limit.CERTIFICATE_PAGE_HOURS)) {
-            findings.reportTrue(CERTIFICATE_EXPIRING, reading.member(), now, () -> describe(verified, now));
+            findings.reportTrue(CERTIFICATE_EXPIRING, reading.member(), now, () -> describe(verified, reading, now));
         } else if (first != null && hoursUntil(expiry, now) < warningHours) {
             findings.reportTrue(
-                    CERTIFICATE_EXPIRING, reading.member(), now, Severity.WARNING, () -> describe(first, now));
+                    CERTIFICATE_EXPIRING, reading.member(), now, Severity.WARNING, () -> describe(first, reading, now));
         } else if (hoursUntil(own, now) < warningHours) {
             findings.reportTrue(
                     CERTIFICATE_EXPIRING,
@@ -129,8 +129,9 @@ final class CertificateExpiring implements ScrapedMemberRule {
                 : Duration.between(now, expiry).toSeconds() / SECONDS_PER_HOUR;
     }
 
-    private static Map<String, Object> describe(Certificate certificate, Instant now) {
-        Evidence evidence = evidence(certificate.expiry(), now);
+    private static Map<String, Object> describe(Certificate certificate, MemberReading reading, Instant now) {
+        boolean outdated = AuthorityExpiry.EVIDENCE.equals(certificate.place()) && AuthorityExpiry.isOutdated(reading.signals());
+        Evidence evidence = evidence(certificate.expiry(), now).with(AuthorityExpiry.OUTDATED_EVIDENCE, outdated ? true : null);
         return (certificate.place() == null ? evidence : evidence.with(certificate.place(), true)).get();
     }
 

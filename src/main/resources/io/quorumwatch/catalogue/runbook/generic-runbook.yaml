@@ -972,6 +972,9 @@ remedies:
     step: The {term:cluster} is ready again. Check the logs of its {term:members} for the time of the outage.
     action: {inspect: log, of: voters}
   certificate-expiring:
+    - if: [detail.ca_file_outdated]
+      step: Replace `tls.ca-file` of {cluster}, which is an old copy. The {term:members} already trust a renewed CA.
+      action: {repair: certificates, of: none}
     - if: [detail.ca_file]
       brief: >-
         Renew the CA in `tls.ca-file` of {cluster}, whose validity ends at {detail.expiry}. Unless that file is only an old copy, renew it on the
@@ -979,7 +982,7 @@ remedies:
       step: >-
         The validity of the CA in `tls.ca-file` of {cluster} ends at {detail.expires_at}. If that file is only an old copy, replace it. Otherwise
         renew the CA there, on all {term:members} and on their clients, because many of those reject an expired one.
-      action: {repair: certificates}
+      action: {repair: certificates, of: none}
     - if: [detail.client_certificate]
       brief: Renew the agent's own client certificate (`tls.cert-file` of {cluster}) before {detail.expiry}.
       step: >-

@@ -2,7 +2,7 @@
 #
 # {subjects} are its members or links; KEY.cluster applies when it has none. {is}, {are}, {cannot}, {have} and the auxiliary {has} change to the
 # past tense when the fault has ended. {detail.NAME} is a value of the evidence. KEY.SIGNAL applies while the member reports that signal,
-# and can quote its value as {SIGNAL}.
+# and can quote its value as {SIGNAL}. KEY.NAME also applies while that value of the evidence is true.
 
 # The agent's view
 watcher-cut-off: the agent {cannot} reach the {term:members}
@@ -60,6 +60,7 @@ data-files-unusable: "{subjects} {cannot} use the data files"
 pool-disabled: the connection pool of {subjects} {is} disabled
 certificate-expired: "{subjects} {is} using an expired certificate"
 certificate-expiring: a certificate for {subjects} {is} at or near its expiry
+certificate-expiring.ca_file: the CA in the agent's `ca-file` {is} at or near its expiry
 
 # Disks and data
 disk-stalled: "{subjects} {is} completing no writes"

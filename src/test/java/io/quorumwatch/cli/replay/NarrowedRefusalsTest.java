@@ -65,6 +65,26 @@ class NarrowedRefusalsTest {
                 .isEqualTo(outdated);
     }
 
+    /** The peer ports are made to show their issuer only from second 40. */
+    @Test
+    void thePageForAnExpiredCaEndsWithTheProofOfAnOldCopy() throws IOException {
+        EditedRecording recording = new EditedRecording("etcd/ca-expired").freeze(90, 90);
+        Replayed run = recording
+                .edit(scrape -> {
+                    JsonObject probe = scrape.getJsonObject("probe");
+                    if (probe != null) {
+                        probe.put("ca_file_expiry", 1700000000000L)
+                                .put("peer_issuer", recording.secondOf(scrape) > 40 ? "same" : "");
+                    }
+                })
+                .replay(directory);
+
+        assertThat(run.incidentAt(35).severity()).isEqualTo(Severity.PAGE);
+        assertThat(run.incidentAt(35).summary()).startsWith("c is serving, but the CA in the agent's `ca-file` is");
+        assertThat(run.incidentAt(END).severity()).isEqualTo(Severity.WARNING);
+        assertThat(run.incidentAt(END).firstCause().next()).contains("which is an old copy");
+    }
+
     @ParameterizedTest
     @CsvSource({"'discover: {dns: {name: pg.internal}}', true", "'', false"})
     void aSilentPrimaryThatDiscoveryKeepsComesWithItsRelease(String discover, boolean kept) throws IOException {
