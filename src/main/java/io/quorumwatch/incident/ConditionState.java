@@ -1,7 +1,5 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.state.member.AuthorityExpiry;
-
 import io.quorumwatch.bus.Concern;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HeldBackBy;
@@ -15,6 +13,7 @@ import io.quorumwatch.desk.evidence.Truth;
 import io.quorumwatch.incident.diagnosis.PlannedWork;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.member.AuthorityExpiry;
 import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
@@ -114,8 +113,10 @@ final class ConditionState {
 
     /** Whether it paged only in doubt, and now warns: a crash loop without a responding peer, or a CA that has proven to be an old copy. */
     private boolean endsDoubt(Verdict verdict) {
-        boolean peerResponds = Condition.CRASH_LOOP.isOf(verdict) && lastFiring.evidence().containsKey(Figures.NO_PEER_RESPONDS);
-        boolean oldCopy = Condition.CERTIFICATE_EXPIRING.isOf(verdict) && verdict.evidence().containsKey(AuthorityExpiry.OUTDATED_EVIDENCE);
+        boolean peerResponds =
+                Condition.CRASH_LOOP.isOf(verdict) && lastFiring.evidence().containsKey(Figures.NO_PEER_RESPONDS);
+        boolean oldCopy = Condition.CERTIFICATE_EXPIRING.isOf(verdict)
+                && verdict.evidence().containsKey(AuthorityExpiry.OUTDATED_EVIDENCE);
         return (peerResponds || oldCopy) && !verdict.severity().pages();
     }
 

@@ -1,12 +1,11 @@
 package io.quorumwatch.incident;
 
-import io.quorumwatch.restart.DcsHealth;
-import io.quorumwatch.restart.StoreDoubt;
-
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.health.HealthPolicy;
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.StoreDoubt;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;

@@ -1,9 +1,8 @@
 package io.quorumwatch.restart;
 
+import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
-
-import io.quorumwatch.bus.HealthReport;
 import org.jspecify.annotations.Nullable;
 
 /** The health of the watched clusters that others use as their distributed configuration store (DCS). */

@@ -1,10 +1,9 @@
 package io.quorumwatch.restart;
 
-import io.quorumwatch.state.Membership;
-
 import io.quorumwatch.bus.MemberStatus.Peer;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.restart.RestartAdvice.Reason;
+import io.quorumwatch.state.Membership;
 import io.quorumwatch.state.ObservedMember;
 import java.util.List;
 import java.util.Objects;

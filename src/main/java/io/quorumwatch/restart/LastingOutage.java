@@ -1,9 +1,8 @@
 package io.quorumwatch.restart;
 
-import io.quorumwatch.bus.Verdict;
-
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Signal;
+import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.restart.RestartAdvice.Reason;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -48,9 +47,7 @@ record LastingOutage(ClusterState state, RestartConditions conditions, Instant n
         Service service = state.service(now);
         List<Verdict> doubts = conditions.puttingServiceInDoubt(target);
         return doubts.stream().anyMatch(doubt -> doubt.severity().pages())
-                || (service.fails()
-                        ? isOld(service.since())
-                        : doubts.stream().anyMatch(doubt -> isOld(doubt.since())));
+                || (service.fails() ? isOld(service.since()) : doubts.stream().anyMatch(doubt -> isOld(doubt.since())));
     }
 
     private boolean isOld(@Nullable Instant since) {

@@ -1,12 +1,11 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.restart.DcsHealth;
-import io.quorumwatch.restart.StoreDoubt;
-
 import io.quorumwatch.bus.ClientCheck;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.question.Answers;
 import io.quorumwatch.question.FigureText;
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.StoreDoubt;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,8 @@ final class AnswersJson {
 
     static Map<String, Object> of(ClusterSnapshot cluster, DcsHealth stores, Instant now) {
         Answers answers = new Answers(cluster, StoreDoubt.of(cluster.state(), stores), now);
-        FigureText figures = new FigureText(cluster, stores.isStoreDown(cluster.state().plan()), now);
+        FigureText figures =
+                new FigureText(cluster, stores.isStoreDown(cluster.state().plan()), now);
         List<?> answered = answers.all().stream()
                 .map(answer -> new TreeMap<>(Map.of(
                         "key", answer.question().key(),

@@ -1,11 +1,8 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.restart.DcsHealth;
-import io.quorumwatch.restart.WatchedDcs;
-import io.quorumwatch.bus.Figures;
-
 import io.quorumwatch.blindspot.BlindSpot;
 import io.quorumwatch.bus.ComponentHealth;
+import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.HealthReport;
 import io.quorumwatch.bus.HealthStatus;
 import io.quorumwatch.bus.Impact;
@@ -16,6 +13,8 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.health.ClusterSnapshot;
+import io.quorumwatch.restart.DcsHealth;
+import io.quorumwatch.restart.WatchedDcs;
 import io.quorumwatch.state.Service;
 import io.quorumwatch.state.member.MemberReadiness;
 import io.quorumwatch.state.member.Serving;

@@ -1,7 +1,5 @@
 package io.quorumwatch.web;
 
-import io.quorumwatch.restart.DcsHealth;
-
 import io.quorumwatch.blindspot.BlindSpots;
 import io.quorumwatch.bus.Figures;
 import io.quorumwatch.bus.JsonForm;
@@ -15,6 +13,7 @@ import io.quorumwatch.catalogue.runbook.MemberUrl;
 import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.health.MemberSnapshot;
 import io.quorumwatch.health.RoundPoint;
+import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartAdvice;
 import io.quorumwatch.state.ObservedMember;
 import java.time.Duration;
@@ -35,7 +34,8 @@ final class ClusterJson {
     private ClusterJson() {}
 
     /** One cluster with everything that is known about it. */
-    static Map<String, Object> whole(ClusterSnapshot cluster, Map<String, Object> overviewEntry, DcsHealth stores, Instant now) {
+    static Map<String, Object> whole(
+            ClusterSnapshot cluster, Map<String, Object> overviewEntry, DcsHealth stores, Instant now) {
         Map<String, Object> json = new TreeMap<>(overviewEntry);
         json.putAll(AnswersJson.of(cluster, stores, now));
         WatchPlan plan = cluster.state().plan();

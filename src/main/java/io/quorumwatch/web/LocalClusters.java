@@ -36,7 +36,10 @@ final class LocalClusters {
         }
         return switch (request.part()) {
             case STATE ->
-                ok(request, () -> ClusterJson.whole(cluster, directory.entry(cluster, clock.wall()), directory.stores(), clock.wall()));
+                ok(
+                        request,
+                        () -> ClusterJson.whole(
+                                cluster, directory.entry(cluster, clock.wall()), directory.stores(), clock.wall()));
             case ROUNDS -> ok(request, () -> ClusterJson.history(cluster));
             case CHARTS -> ok(request, () -> ChartsJson.of(sources.history(), cluster, clock.wall()));
             case MESSAGES -> ApiWorker.of(vertx).build(() -> details.messages(cluster, request.query()));

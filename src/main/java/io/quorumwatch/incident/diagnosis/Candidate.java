@@ -1,12 +1,11 @@
 package io.quorumwatch.incident.diagnosis;
 
-import io.quorumwatch.state.member.AuthorityExpiry;
-
 import io.quorumwatch.bus.Likelihood;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.runbook.Cause;
 import io.quorumwatch.desk.diagnosis.Hypothesis;
 import io.quorumwatch.desk.diagnosis.Step;
+import io.quorumwatch.state.member.AuthorityExpiry;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;

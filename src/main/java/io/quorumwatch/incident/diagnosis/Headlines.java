@@ -1,7 +1,5 @@
 package io.quorumwatch.incident.diagnosis;
 
-import java.util.Objects;
-
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.Prose;
 import io.quorumwatch.catalogue.Catalogue;
@@ -17,6 +15,7 @@ import io.quorumwatch.state.ObservedMember;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;

@@ -130,8 +130,10 @@ final class CertificateExpiring implements ScrapedMemberRule {
     }
 
     private static Map<String, Object> describe(Certificate certificate, MemberReading reading, Instant now) {
-        boolean outdated = AuthorityExpiry.EVIDENCE.equals(certificate.place()) && AuthorityExpiry.isOutdated(reading.signals());
-        Evidence evidence = evidence(certificate.expiry(), now).with(AuthorityExpiry.OUTDATED_EVIDENCE, outdated ? true : null);
+        boolean outdated =
+                AuthorityExpiry.EVIDENCE.equals(certificate.place()) && AuthorityExpiry.isOutdated(reading.signals());
+        Evidence evidence =
+                evidence(certificate.expiry(), now).with(AuthorityExpiry.OUTDATED_EVIDENCE, outdated ? true : null);
         return (certificate.place() == null ? evidence : evidence.with(certificate.place(), true)).get();
     }
 

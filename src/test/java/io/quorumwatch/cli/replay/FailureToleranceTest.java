@@ -35,12 +35,17 @@ class FailureToleranceTest {
     @ParameterizedTest
     @CsvSource({"false, 1", "true, 0"})
     void anEnsembleFollowsItsLeastFavourableList(boolean differ, int tolerance) throws IOException {
-        EditedRecording recording = new EditedRecording("zookeeper/idle").freeze(20, 20).edit(scrape -> {
-            JsonObject voters = scrape.getJsonObject("responses", JsonObject.of()).getJsonObject("voters");
-            if (differ && voters != null && scrape.getString("member").equals("m2")) {
-                voters.getJsonObject("json").getJsonObject("current_config").remove("2");
-            }
-        });
+        EditedRecording recording = new EditedRecording("zookeeper/idle")
+                .freeze(20, 20)
+                .edit(scrape -> {
+                    JsonObject voters =
+                            scrape.getJsonObject("responses", JsonObject.of()).getJsonObject("voters");
+                    if (differ && voters != null && scrape.getString("member").equals("m2")) {
+                        voters.getJsonObject("json")
+                                .getJsonObject("current_config")
+                                .remove("2");
+                    }
+                });
 
         assertThat(toleranceAtEnd(recording)).isEqualTo(tolerance);
     }

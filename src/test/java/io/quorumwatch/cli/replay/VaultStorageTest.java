@@ -1,12 +1,5 @@
 package io.quorumwatch.cli.replay;
 
-import io.quorumwatch.incident.IncidentLifecycle;
-import io.quorumwatch.incident.Readiness;
-import io.quorumwatch.question.Answer;
-import io.quorumwatch.question.Answers;
-import io.quorumwatch.question.FigureText;
-import io.quorumwatch.restart.StoreDoubt;
-
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,10 +18,16 @@ import io.quorumwatch.config.InvalidConfigException;
 import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.health.Aggregate;
 import io.quorumwatch.incident.IncidentAdvisor;
+import io.quorumwatch.incident.IncidentLifecycle;
+import io.quorumwatch.incident.Readiness;
 import io.quorumwatch.incident.TestAdvice;
 import io.quorumwatch.internal.ErrorBarrier;
+import io.quorumwatch.question.Answer;
+import io.quorumwatch.question.Answers;
+import io.quorumwatch.question.FigureText;
 import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartAdvice;
+import io.quorumwatch.restart.StoreDoubt;
 import io.quorumwatch.restart.WatchedDcs;
 import io.quorumwatch.source.scrape.json.JsonResponse;
 import io.quorumwatch.testing.TestClusters;
@@ -103,11 +102,15 @@ class VaultStorageTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"no-leader, secrets may not be serving: its storage backend is down", "cannot-see, 'secrets is serving, but'"})
+    @CsvSource({
+        "no-leader, secrets may not be serving: its storage backend is down",
+        "cannot-see, 'secrets is serving, but'"
+    })
     void noTitleClaimsServiceWhileTheStoreIsProvenDown(String failure, String title) throws InvalidConfigException {
         begin("storage: catalog");
         scrape(20, ScrapeFailure.TIMEOUT, 200);
-        IncidentLifecycle lifecycle = new IncidentLifecycle(watch.snapshot().state().plan());
+        IncidentLifecycle lifecycle =
+                new IncidentLifecycle(watch.snapshot().state().plan());
         boolean unused = lifecycle.accept(watch.snapshot().state());
         watch.snapshot().verdicts().forEach(lifecycle::accept);
         lifecycle.accept(report(failure));
@@ -125,7 +128,8 @@ class VaultStorageTest {
         Answer doubted = service(store("no-leader"));
         assertThat(doubted.state()).isEqualTo(Answer.State.UNKNOWN);
         assertThat(doubted.reasons()).containsExactly("needs its store catalog, which is down");
-        assertThat(new FigureText(watch.snapshot(), true, now).of(doubted.question())).doesNotContain("tolerates");
+        assertThat(new FigureText(watch.snapshot(), true, now).of(doubted.question()))
+                .doesNotContain("tolerates");
     }
 
     @Test
@@ -154,7 +158,9 @@ class VaultStorageTest {
     }
 
     private Answer service(DcsHealth store) {
-        return new Answers(watch.snapshot(), StoreDoubt.of(watch.snapshot().state(), store), now).all().get(0);
+        return new Answers(watch.snapshot(), StoreDoubt.of(watch.snapshot().state(), store), now)
+                .all()
+                .get(0);
     }
 
     private static DcsHealth store(@Nullable String failure) {
