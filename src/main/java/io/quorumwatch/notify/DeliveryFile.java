@@ -88,18 +88,16 @@ final class DeliveryFile {
 
     private DeliveryStore.Content parse(byte[] content) throws IOException {
         Map<List<String>, StoredAlert> found = new LinkedHashMap<>();
-        boolean gap = false;
-        boolean damaged = false;
+        boolean damaged = content.length == 0 || content[content.length - 1] != '\n';
         // Malformed bytes are replaced, and then count as a damaged line.
         for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
-            // A crash can tear the last line, but nothing was sent on the strength of it.
-            gap |= damaged;
-            damaged = !apply(line, found);
+            damaged |= !apply(line, found);
         }
-        if (gap || damaged || content.length == 0 || content[content.length - 1] != '\n') {
+        if (damaged) {
             file.markDamaged();
         }
-        boolean incomplete = gap || content.length == 0 || Files.notExists(marker);
+        // A last line that a crash has torn looks the same as a file that has lost its end.
+        boolean incomplete = damaged || Files.notExists(marker);
         return new DeliveryStore.Content(List.copyOf(found.values()), incomplete);
     }
 

@@ -2,11 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.IncidentState;
-import io.quorumwatch.bus.Likelihood;
-import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Resolution;
-import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
@@ -15,6 +11,7 @@ import io.quorumwatch.config.alerting.AlertLabels;
 import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
+import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.notify.OpenIncidents.Change;
@@ -26,15 +23,12 @@ import io.vertx.core.Future;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -63,6 +57,7 @@ final class Dispatcher {
     private final OpenIncidents open = new OpenIncidents();
     private final RecentAbsences absences = new RecentAbsences();
     private final WaitingMessages waiting;
+    private final UnrecordedAlerts unrecorded;
 
     /** The ids of restored incidents that have not been published yet. */
     private final Set<String> restored = new HashSet<>();
@@ -70,18 +65,10 @@ final class Dispatcher {
     /** The clusters of restored alerts that no incident has confirmed or resolved yet, by alias. */
     private final Map<String, String> unconfirmed = new HashMap<>();
 
-    /** The clusters that may have alerts without a record. */
-    private final Set<String> unrecorded = new HashSet<>();
-
-    /** The restored incidents that have paged under keys that are not on record. */
-    private final List<Incident> unrecordedPages = new ArrayList<>();
-
     private Map<String, WatchPlan> plans = Map.of();
     private Map<String, List<String>> dependents = Map.of();
     private @Nullable URI runbook;
     private AlertLabels labels = AlertLabels.NONE;
-    private Remembered upgrade = Remembered.NOTHING;
-    private boolean incomplete;
     private @Nullable Long watchingSinceNanos;
 
     Dispatcher(
@@ -100,6 +87,7 @@ final class Dispatcher {
         shared = new DeliveryContext(agentName, gate, store, health, this::context, clock);
         receivers = new Receivers(agentName, agent, transport, shared, timers, listener);
         waiting = new WaitingMessages(shared, open);
+        unrecorded = new UnrecordedAlerts(receivers, open, shared, health, this::context, change -> apply(change, 0));
         shared.useConfirmedFailures(this::isFailureConfirmed);
     }
 
@@ -134,11 +122,11 @@ final class Dispatcher {
     /**
      * Continues an earlier run. Call after {@link #configure} and before {@link #watch}.
      *
-     * @param stored null if there is no record of deliveries, as after an upgrade from a release that kept it in the journal
+     * @param stored null if there is no file of deliveries: it is lost, or an early release has kept them in the journal
      */
     void restore(DeliveryStore.@Nullable Content stored, Remembered journal) {
-        if (stored == null) {
-            upgrade = journal;
+        if (stored == null && !journal.untold().equals(Untold.NOTHING)) {
+            unrecorded.upgradeFrom(journal);
             return;
         }
         List<Incident> incidents = journal.clusters().stream()
@@ -148,17 +136,15 @@ final class Dispatcher {
         Stream.concat(journal.resolved().stream(), incidents.stream())
                 .sorted(Comparator.comparing(Incident::at))
                 .forEach(this::noteOutage);
-        incomplete = stored.incomplete();
-        if (incomplete) {
-            incidents.stream()
-                    .filter(incident -> incident.conditions().stream()
-                            .anyMatch(each -> each.severity().pages()))
-                    .forEach(unrecordedPages::add);
+        unrecorded.restore(stored, incidents);
+        if (unrecorded.mayExist()) {
             // The alert about the unwritable disk is the likeliest to have no record.
             unconfirmed.put(agent.alias(), ClusterConfig.AGENT);
         }
         boolean expired = journal.until().isBefore(now().minus(STATE_OUTDATED_AFTER));
-        restoreAlerts(stored.alerts(), incomplete || expired ? afterReevaluation() : 0);
+        restoreAlerts(
+                stored == null ? List.of() : stored.alerts(),
+                unrecorded.mayExist() || expired ? afterReevaluation() : 0);
     }
 
     /** Takes over the alerts of an agent that still had the state directory when this one started. They resolve once their cluster serves. */
@@ -198,8 +184,7 @@ final class Dispatcher {
         agent.useCommands(watched.stream().allMatch(WatchPlan::hasApi));
         if (watchingSinceNanos == null) {
             watchingSinceNanos = shared.nanos();
-            unrecorded.addAll(incomplete ? plans.keySet() : Set.of());
-            migrate();
+            unrecorded.start(plans.keySet());
         }
         shared.identities()
                 .retain(alias -> plans.containsKey(alias) || open.isOpen(alias) || unconfirmed.containsKey(alias));
@@ -256,8 +241,7 @@ final class Dispatcher {
         Duration watching = Duration.ofNanos(shared.nanos() - watchingSinceNanos);
         if (shared.gate().isCurrent() && watching.compareTo(DeliveryHolds.Reevaluation.LIMIT) >= 0) {
             unconfirmed.entrySet().removeIf(each -> confirm(each.getKey(), each.getValue(), watching));
-            unrecorded.removeIf(this::reconcileUnrecorded);
-            unrecordedPages.removeIf(this::resolveUnrecordedKeys);
+            unrecorded.settle(plans);
             // The journal may have an outage that the fleet has ended since.
             shared.storeOutages()
                     .entrySet()
@@ -315,103 +299,17 @@ final class Dispatcher {
         if (removed && health.awaitsClusters()) {
             return false;
         }
-        if (own ? watching.compareTo(AGENT_REEVALUATION) < 0 : !removed && !hasRecovered(cluster)) {
+        if (own ? watching.compareTo(AGENT_REEVALUATION) < 0 : !removed && !health.hasRecovered(cluster)) {
             return false;
         }
         Resolution ofCluster = removed ? Resolution.REMOVED : Resolution.RECOVERED;
-        Incident none = noIncident(cluster, now(), own ? agent.endRestored() : ofCluster);
-        if (own && incomplete && alias.equals(agent.alias())) {
+        Incident none = UnrecordedAlerts.noIncident(cluster, now(), own ? agent.endRestored() : ofCluster);
+        if (own && unrecorded.mayExist() && alias.equals(agent.alias())) {
             receivers.forEach((receiver, sender) ->
                     sender.reconciler().assumeOpen(none, context(alias, cluster), List.of(Channel.ON_CALL)));
         }
         apply(new Change(alias, none), 0);
         return true;
-    }
-
-    /** After damage to the state, a cluster that serves without an incident may only have lost it. */
-    private boolean hasRecovered(String cluster) {
-        return health.serves(cluster) && health.damagedState() == null;
-    }
-
-    /** Sends the cluster's state to receivers that may have an unrecorded alert. Connected agents have their own records. */
-    private boolean reconcileUnrecorded(String cluster) {
-        WatchPlan plan = plans.get(cluster);
-        if (plan == null || !shared.gate().isAlone()) {
-            return true;
-        }
-        Change change = Objects.requireNonNullElseGet(
-                open.of(cluster), () -> new Change(cluster, noIncident(cluster, now(), Resolution.RECOVERED)));
-        boolean known = change.incident().resolved() ? hasRecovered(cluster) : health.serves(cluster);
-        if (!known && !change.incident().severity().pages()) {
-            return false;
-        }
-        List<Channel> channels =
-                ConditionLookup.audiencesOf(plan).map(Channel::of).toList();
-        ClusterContext context = context(change.alias(), cluster);
-        receivers.forEach((receiver, sender) -> sender.reconciler().assumeOpen(change.incident(), context, channels));
-        apply(change, 0);
-        return true;
-    }
-
-    /** Waits until the cluster serves and nothing of it pages, because a later page may use the same keys. Returns whether that is settled. */
-    private boolean resolveUnrecordedKeys(Incident paged) {
-        String cluster = paged.watched();
-        if (!shared.gate().isAlone()) {
-            return true;
-        }
-        Change current = open.of(cluster);
-        boolean over = plans.containsKey(cluster) ? health.serves(cluster) : !health.awaitsClusters();
-        if (!over || (current != null && current.incident().severity().pages())) {
-            return false;
-        }
-        ClusterContext context = context(cluster, cluster);
-        receivers.forEach((receiver, sender) -> sender.reconciler().resolveUnrecordedKeys(paged, context));
-        return true;
-    }
-
-    /** Older journals list the incidents that each receiver may have, but not whether it got them, so open ones are sent once more. */
-    private void migrate() {
-        List<Incident> incidents = new ArrayList<>(upgrade.resolved());
-        Collections.reverse(incidents);
-        upgrade.clusters()
-                .forEach(cluster ->
-                        incidents.addAll(Stream.ofNullable(cluster.open()).toList()));
-        for (Incident incident : incidents) {
-            // Those releases had no shared labels.
-            ClusterContext context =
-                    context(incident.watched(), incident.watched()).withShared(AlertLabels.NONE);
-            receivers.forEach((receiver, sender) -> {
-                if (upgrade.untold().to(receiver.key()).contains(incident.id())) {
-                    sender.reconciler().assumeOpen(incident, context, List.of(Channel.ON_CALL));
-                    sender.reconciler().update(incident, context, 0);
-                }
-            });
-        }
-        upgrade = Remembered.NOTHING;
-    }
-
-    /** Says that the cluster has no open incident, for alerts whose own incident is no longer known. */
-    private static Incident noIncident(String cluster, Instant at, @Nullable Resolution resolution) {
-        List<String> none = List.of();
-        String evidence = "the agent has no complete record of what it sent before it restarted";
-        return new Incident(
-                cluster,
-                cluster + "-unrecorded-" + at.toEpochMilli(),
-                IncidentState.RESOLVED,
-                at,
-                at,
-                at,
-                Severity.INFO,
-                List.of(),
-                List.of(new RankedCause(
-                        RankedCause.UNKNOWN, Likelihood.POSSIBLE, none, List.of(evidence), none, none, "")),
-                resolution,
-                null,
-                null,
-                List.of(),
-                null,
-                null,
-                List.of());
     }
 
     private ClusterContext context(String alias, String cluster) {

@@ -9,6 +9,7 @@ import io.quorumwatch.notify.ModelReceiver.Mode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OutageAlertTest {
@@ -68,8 +69,8 @@ class OutageAlertTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 30, 200})
-    void everyKeyIsResolvedAfterTheDeliveriesAreLost(int secondsUntilRecovery) {
+    @CsvSource({"0, false", "30, false", "200, false", "0, true", "30, true", "200, true"})
+    void everyKeyIsResolvedAfterTheDeliveriesAreLost(int secondsUntilRecovery, boolean deleted) {
         world.advance(63);
         world.fire("kv", page("crash-loop"));
         world.settle();
@@ -82,7 +83,7 @@ class OutageAlertTest {
 
         world.kill(world.agent());
         world.agent().loseDeliveries();
-        world.start(world.agent());
+        world.start(world.agent(), deleted);
         world.advance(secondsUntilRecovery);
         assertThat(keys()).containsAll(open);
         world.recover("kv");

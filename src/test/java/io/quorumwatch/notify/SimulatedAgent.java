@@ -104,7 +104,7 @@ final class SimulatedAgent
         return Objects.requireNonNull(dispatcher);
     }
 
-    void start(Remembered journal, boolean upgraded) {
+    void start(Remembered journal, boolean withoutFile) {
         startedAt = world.time.wall();
         unwritten.clear();
         ownReceipts.clear();
@@ -117,7 +117,7 @@ final class SimulatedAgent
         dispatcher.useActivity(activity);
         dispatcher.useMessageListener(world.messageEvents::add);
         dispatcher.configure(world.settings());
-        dispatcher.restore(upgraded ? null : new Content(List.copyOf(disk.values()), incomplete), journal);
+        dispatcher.restore(withoutFile ? null : new Content(List.copyOf(disk.values()), incomplete), journal);
         dispatcher.watch(world.plans());
         tick();
     }

@@ -134,7 +134,11 @@ final class Simulation {
     }
 
     void start(SimulatedAgent agent) {
-        agent.start(journal(Untold.NOTHING, List.of()), false);
+        start(agent, false);
+    }
+
+    void start(SimulatedAgent agent, boolean withoutFile) {
+        agent.start(journal(Untold.NOTHING, List.of()), withoutFile);
         open.values().forEach(each -> agent.dispatcher().update(each.in(IncidentState.CHANGED)));
     }
 

@@ -12,6 +12,11 @@ public interface AgentHealth {
     /** Whether the cluster is known to serve. */
     boolean serves(String cluster);
 
+    /** After damage to the state, a cluster that serves without an incident may only have lost it. */
+    default boolean hasRecovered(String cluster) {
+        return serves(cluster) && damagedState() == null;
+    }
+
     /** Whether the latest scrape of every member began after this time, and failed. False if this agent does not scrape the cluster. */
     default boolean haveScrapesFailedSince(String cluster, Instant time) {
         return false;
