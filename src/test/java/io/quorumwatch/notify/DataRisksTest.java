@@ -8,11 +8,13 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.notify.ModelReceiver.Message;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new risk to data wakes a person who has acknowledged and silenced every earlier page, through both pagers. */
 class DataRisksTest {
@@ -108,6 +110,43 @@ class DataRisksTest {
 
         assertThat(person.byPagerDuty).hasSize(2);
         assertAllResolve();
+    }
+
+    /** The first agent sends the risk at once, and its receipt takes half a second to reach the standbys. */
+    @ParameterizedTest
+    @ValueSource(ints = {200, 400, 600, 1000, 2000, 5000, 12000})
+    void aStandbyDoesNotRepeatARiskThatItsPeerSentJustBeforeTheOutage(int millis) {
+        Simulation fleet = new Simulation(3, "kv");
+        OnCallPerson onCall = new OnCallPerson(fleet);
+        fleet.advance(10);
+        fleet.fire("kv", LOST);
+        fleet.time.advance(Duration.ofMillis(millis));
+        fleet.fire("kv", DOWN, LOST);
+        fleet.advance(120);
+
+        assertThat(onCall.byPagerDuty).extracting(OnCallPerson.Page::outage).containsExactly(false, true);
+        fleet.recover("kv");
+        fleet.advance(120);
+        assertThat(fleet.pagerDuty.open()).isEmpty();
+    }
+
+    @Test
+    void aStandbySendsARiskThatItsDeadPeersPageDidNotState() {
+        Simulation fleet = new Simulation(2, "kv");
+        fleet.advance(10);
+        fleet.fire("kv", CORRUPTED);
+        fleet.time.advance(Duration.ofMillis(200));
+        fleet.fire("kv", DOWN, CORRUPTED);
+        fleet.time.advance(Duration.ofMillis(200));
+        fleet.fire("kv", DOWN, CORRUPTED, LOST);
+        fleet.advance(2);
+        fleet.kill(fleet.agent());
+        fleet.advance(60);
+
+        assertThat(fleet.pagerDuty.open())
+                .extracting(Message::key)
+                .contains("a quorumwatch/kv", "a quorumwatch/kv/history-lost")
+                .doesNotContain("a quorumwatch/kv/corruption-alarm");
     }
 
     @Test

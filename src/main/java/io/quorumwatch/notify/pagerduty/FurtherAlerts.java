@@ -40,6 +40,9 @@ final class FurtherAlerts {
     /** When each page has last woken a person, if that is within the gathering. */
     private final Map<Delivery, Long> triggeredNanos = new HashMap<>();
 
+    /** What each page said when it became due under its first key, until a key has woken a person. */
+    private final Map<Delivery, Alert> firstRevisions = new HashMap<>();
+
     FurtherAlerts(Outbox outbox, KeyReceipts receipts) {
         table = outbox.table();
         shared = outbox.shared();
@@ -79,6 +82,11 @@ final class FurtherAlerts {
                         : reasons.listing(key);
             }
         }
+        // An outage moves a waiting page to a risk's key, although another agent may just have sent it under the first.
+        Alert first = firstRevisions.get(delivery);
+        if (first != null && alert.reasons().key() != null && !reasons.hasTriggered(null) && receipts.cover(first)) {
+            reasons = reasons.triggered(null, faults(first));
+        }
         return reasons;
     }
 
@@ -89,6 +97,7 @@ final class FurtherAlerts {
 
     void reviewAll() {
         waitingSinceNanos.keySet().removeIf(each -> !table.contains(each));
+        firstRevisions.keySet().removeIf(each -> !table.contains(each));
         triggeredNanos.values().removeIf(this::hasGathered);
         table.all().forEach(this::review);
     }
@@ -97,6 +106,11 @@ final class FurtherAlerts {
     void review(Delivery delivery) {
         Alert alert = delivery.alert();
         boolean besideOutage = hasOpenOutage(alert);
+        if (!alert.pages() || alert.outage() || alert.reasons().hasTriggered(null)) {
+            firstRevisions.remove(delivery);
+        } else if (!besideOutage && alert.reasons().key() == null) {
+            firstRevisions.putIfAbsent(delivery, alert);
+        }
         boolean needsFirstKey =
                 !delivery.isOpened() && !besideOutage && alert.reasons().key() == null;
         if (!alert.pages() || alert.outage() || delivery.isRetired() || needsFirstKey) {
