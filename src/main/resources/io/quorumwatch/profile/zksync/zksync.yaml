@@ -234,7 +234,10 @@ rules:
   connection-pool-full:
     value: {ratio: [pool-size, pool-limit]}
     above: 0.99
-    for: {warning: 15m, clear-after: 2m}
+    # A pool of one connection is always at its limit.
+    when: [{value: pool-limit, above: 1}]
+    # The size counts idle connections. The pool uses them in turn, so those of one burst stay open for their lifetime of 30 minutes.
+    for: {warning: 35m, clear-after: 2m}
     summary: "The Postgres connection pool of {member} is at its limit"
     description: "All connections that the pool may have are open. Some may be idle; if none is, requests wait."
 

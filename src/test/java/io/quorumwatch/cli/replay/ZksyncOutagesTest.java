@@ -186,10 +186,10 @@ class ZksyncOutagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"49, ''", "50, connection-pool-full"})
-    void aPoolThatStaysAtItsLimitWarns(int size, String fired) {
-        extra = JsonObject.of("connection_pool", ready(Map.of("pool_size", size, "max_size", 50)));
-        run(16 * MINUTES, Node.READY);
+    @CsvSource({"49, 50, 36, ''", "50, 50, 31, ''", "1, 1, 36, ''", "50, 50, 36, connection-pool-full"})
+    void aPoolThatStaysAtItsLimitLongerThanOneBurstExplainsWarns(int size, int limit, int minutes, String fired) {
+        extra = JsonObject.of("connection_pool", ready(Map.of("pool_size", size, "max_size", limit)));
+        run(minutes * MINUTES, Node.READY);
         assertThat(String.join("", watch.fired())).isEqualTo(fired);
     }
 
