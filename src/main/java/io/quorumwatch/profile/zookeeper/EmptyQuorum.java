@@ -56,6 +56,9 @@ final class EmptyQuorum {
     private @Nullable Fall fall;
     private StoredPosition stored = StoredPosition.NONE;
 
+    /** The verdicts to resume from, while discovery has found no server yet. */
+    private @Nullable List<Verdict> awaitingMembers;
+
     /** Records the zxid of a server that leads or follows. */
     void serves(String name, long zxid, boolean leads, Instant now) {
         if (fall != null && ((leads && zxid >= fall.from()) || now.isAfter(fall.until()))) {
@@ -157,11 +160,19 @@ final class EmptyQuorum {
 
     /** Continues with what an earlier agent has found, because a server that does not serve reports no zxid. */
     void resume(List<Verdict> active) {
-        List<String> empty = active.stream()
+        if (servers.isEmpty()) {
+            awaitingMembers = active;
+            return;
+        }
+        List<Verdict> losses = active.stream()
                 .filter(verdict -> CONDITIONS.contains(verdict.condition()) && !verdict.recovering())
+                .toList();
+        List<String> empty = losses.stream()
                 .flatMap(verdict -> Stream.ofNullable(verdict.subject()))
                 .toList();
         if (!empty.isEmpty()) {
+            // The stored zxid is the last one before the loss.
+            fall = new Fall(stored.position(), losses.get(0).since().plus(REPORTED_FOR));
             servers.forEach((name, server) -> {
                 server.hasTheData = !empty.contains(name) && !stored.lacking().contains(name);
                 server.servedWithoutData = !server.hasTheData;
@@ -169,8 +180,8 @@ final class EmptyQuorum {
             });
             return;
         }
-        servers.values().forEach(server -> {
-            server.lastZxid = stored.position();
+        servers.forEach((name, server) -> {
+            server.lastZxid = stored.lacking().contains(name) ? 0 : stored.position();
             server.highestZxid = stored.position();
         });
     }
@@ -178,6 +189,11 @@ final class EmptyQuorum {
     void setMembers(Collection<String> names) {
         servers.keySet().retainAll(names);
         names.forEach(name -> servers.putIfAbsent(name, new Server()));
+        List<Verdict> active = awaitingMembers;
+        if (active != null) {
+            awaitingMembers = null;
+            resume(active);
+        }
     }
 
     private Server server(String name) {

@@ -101,8 +101,11 @@ public final class DataLedger {
         return next;
     }
 
-    /** The ledger of only these members. */
+    /** The ledger of only these members. If there are none, as before discovery has answered, it keeps all. */
     public DataLedger retain(Set<String> members) {
+        if (members.isEmpty()) {
+            return this;
+        }
         DataLedger next = copy();
         next.positions.keySet().retainAll(members);
         next.shortfalls.keySet().retainAll(members);

@@ -196,7 +196,8 @@ final class LedgerUpdate {
         if (finding == Finding.LOST) {
             ledger.restartedLog = null;
         }
-        if (finding == Finding.LOST || sole.signals().isTrue(SignalNames.LACKS_DATA)) {
+        boolean lacksData = sole.signals().isTrue(SignalNames.LACKS_DATA);
+        if (finding == Finding.LOST || lacksData) {
             ledger.lackingAt = now;
             ledger.lacking.add(sole.name());
             if (reading.seen() && reading.signals().isTrue(Signal.HEARS_LEADER)) {
@@ -206,7 +207,8 @@ final class LedgerUpdate {
             ledger.lacking.clear();
         }
         Signals signals = reading.signals();
-        if (member.equals(sole) && signals.has(positions.stored()) && (!inDoubt || ledger.lossProven)) {
+        // A profile that finds a loss by itself needs the earlier position to continue after a restart of the agent.
+        if (member.equals(sole) && !lacksData && signals.has(positions.stored()) && (!inDoubt || ledger.lossProven)) {
             ledger.proven = new StoredPosition(
                     positions.stored(),
                     (long) signals.get(positions.stored()),

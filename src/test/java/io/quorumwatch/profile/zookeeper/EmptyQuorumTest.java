@@ -206,6 +206,34 @@ class EmptyQuorumTest {
         assertThat(resumed.excludesAbsentServer()).isEqualTo(lastCopy);
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 899, true", "1, 901, false", "3, 60, false"})
+    void aRestartedAgentKeepsReportingALossThatAllServersShare(long epoch, int seconds, boolean lost) {
+        EmptyQuorum resumed = new EmptyQuorum();
+        resumed.setMembers(List.of("a", "b", "c"));
+        resumed.restore(new StoredPosition("zxid", 2 * EPOCH + 100, true, 2, NOW, List.of("a", "b", "c")));
+        resumed.resume(regressed());
+
+        resumed.serves("a", epoch * EPOCH, true, NOW.plusSeconds(seconds));
+
+        assertThat(resumed.lacksData()).isEqualTo(lost);
+        assertThat(resumed.isLossUnproven()).isFalse();
+        assertThat(resumed.excludesAbsentServer()).isFalse();
+    }
+
+    @Test
+    void aLossContinuesIfDiscoveryIsEmptyAtTheStart() {
+        EmptyQuorum resumed = new EmptyQuorum();
+        resumed.restore(StoredPosition.NONE.withLacking(List.of("a", "b")));
+        resumed.resume(regressed());
+        resumed.setMembers(List.of());
+        resumed.setMembers(List.of("a", "b", "c"));
+
+        resumed.serves("a", EPOCH, true, NOW);
+
+        assertThat(resumed.excludesAbsentServer()).isTrue();
+    }
+
     @Test
     void onlyAFallenZxidProvesALoss() {
         quorum.leadsWithOlderData("a", 3 * EPOCH, NOW);
@@ -223,7 +251,12 @@ class EmptyQuorumTest {
         EmptyQuorum resumed = new EmptyQuorum();
         resumed.restore(StoredPosition.NONE.withLacking(List.of(joined)));
         resumed.setMembers(List.of("a", "b", "c"));
-        resumed.resume(List.of(new Verdict(
+        resumed.resume(regressed());
+        return resumed;
+    }
+
+    private static List<Verdict> regressed() {
+        return List.of(new Verdict(
                 "zk",
                 Concern.MEMBER,
                 "zxid-regressed",
@@ -234,8 +267,7 @@ class EmptyQuorumTest {
                 Instant.EPOCH,
                 Instant.EPOCH,
                 "regressed",
-                Map.of())));
-        return resumed;
+                Map.of()));
     }
 
     private void electAnEmptyLeader() {

@@ -10,6 +10,7 @@ import io.quorumwatch.bus.Severity;
 import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
+import io.quorumwatch.catalogue.SignalNames;
 import io.quorumwatch.catalogue.StoredPosition;
 import io.quorumwatch.watcher.rule.Scene;
 import java.time.Duration;
@@ -167,6 +168,33 @@ class HistoryLostTest {
         scene.agentRestartsWithItsJournal(Duration.ofSeconds(3));
         scene.run(60);
         scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @Test
+    void emptyDiscoveryAfterARestartOfTheAgentDoesNotEndIt() {
+        comeBackWith(8, 1, 2, 3);
+        scene.agentRestartsWithItsJournal(Duration.ofSeconds(3));
+        scene.discoveryIsBrieflyEmpty();
+        scene.run(60);
+        scene.expectFiring(HISTORY_LOST, Severity.PAGE);
+    }
+
+    @Test
+    void thePositionBeforeALossIsStoredWhileTheProfileReportsIt() {
+        scene.actor(1).says(SignalNames.LACKS_DATA, 1);
+        scene.all(actor -> actor.commitIndex(8));
+        scene.run(5);
+        assertThat(scene.ledger().toStore())
+                .isNotNull()
+                .extracting(StoredPosition::position)
+                .isEqualTo(50_010L);
+
+        scene.actor(1).says(SignalNames.LACKS_DATA, 0);
+        scene.run(1);
+        assertThat(scene.ledger().toStore())
+                .isNotNull()
+                .extracting(StoredPosition::position)
+                .isEqualTo(14L);
     }
 
     @ParameterizedTest

@@ -350,6 +350,13 @@ public final class Scene {
         reload(plan.cluster().thresholds(), moved, newHistory ? DataLedger.EMPTY : ledger());
     }
 
+    /** Discovery finds no member, and then all of them again. */
+    public void discoveryIsBrieflyEmpty() {
+        List<MemberConfig> members = plan.members();
+        reload(plan.cluster().thresholds(), List.of(), ledger());
+        reload(plan.cluster().thresholds(), members, ledger());
+    }
+
     /** A reload turns this condition off. */
     public void turnsOff(Condition condition) {
         reload(
