@@ -10,6 +10,7 @@ import io.quorumwatch.bus.Signal;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.bus.VerdictState;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.RefusalReason;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.alerting.Maintenance;
@@ -174,9 +175,13 @@ public final class CaseFile {
         if (member == null) {
             return;
         }
+        LogEvent reason = RefusalReason.of(event);
+        MemberCase refused = reason == null ? null : memberCalled(reason.member());
+        if (reason != null && refused != null) {
+            refused.notes().mentioned(reason);
+        }
         String named = event.field("peer");
-        ObservedMember peer = named == null ? null : state().resolve(named);
-        MemberCase other = peer == null ? null : members.get(peer.name());
+        MemberCase other = named == null ? null : memberCalled(named);
         boolean aboutOther = other != null && other != member && LastEvents.aboutPeer(event.kind());
         member.notes().hear(event, other == null ? named : other.name(), aboutOther);
         if (other != null && aboutOther) {
@@ -184,6 +189,11 @@ public final class CaseFile {
         } else if (event.kind() == EventKind.RIVAL_LEADER) {
             beginning.rivals(event.at());
         }
+    }
+
+    private @Nullable MemberCase memberCalled(String nameOrId) {
+        ObservedMember member = state().resolve(nameOrId);
+        return member == null ? null : members.get(member.name());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorumwatch.profile.logs;
 
 import io.quorumwatch.bus.EventKind;
 import io.quorumwatch.bus.LogEvent;
+import io.quorumwatch.catalogue.RefusalReason;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.internal.time.Instants;
@@ -37,6 +38,7 @@ public final class LogReader implements EventReader {
 
     private final LogRules rules;
     private final Map<String, LineClassifier> classifiersByRole = new HashMap<>();
+    private final Map<String, LineClassifier> reasonClassifiersByRole = new HashMap<>();
     private final String watched;
     private final Predicate<String> anothersInstance;
     private OwnInstance instance;
@@ -125,6 +127,10 @@ public final class LogReader implements EventReader {
         if (peer != null) {
             fields.put(LogRules.PEER, peers.nameOf(peer));
         }
+        LineRule reason = RefusalReason.REFUSALS.contains(rule.kind()) ? reasonOf(parsed, config) : null;
+        if (reason != null) {
+            fields.put(RefusalReason.FIELD, reason.kind().word());
+        }
         return new LogEvent(
                 watched,
                 member,
@@ -138,14 +144,23 @@ public final class LogReader implements EventReader {
     }
 
     private @Nullable LineRule ruleOf(LogLine line, MemberConfig member) {
-        LineClassifier classifier = classifiersByRole.get(member.role());
+        return classifier(classifiersByRole, member.role(), kind -> true).ruleOf(line);
+    }
+
+    private @Nullable LineRule reasonOf(LogLine refusal, MemberConfig member) {
+        return classifier(reasonClassifiersByRole, member.role(), RefusalReason.REASONS::contains)
+                .ruleOf(refusal);
+    }
+
+    private LineClassifier classifier(Map<String, LineClassifier> byRole, String role, Predicate<EventKind> kinds) {
+        LineClassifier classifier = byRole.get(role);
         if (classifier == null) {
             classifier = new LineClassifier(rules.lines().stream()
-                    .filter(rule -> !rule.notRoles().contains(member.role()))
+                    .filter(rule -> kinds.test(rule.kind()) && !rule.notRoles().contains(role))
                     .toList());
-            classifiersByRole.put(member.role(), classifier);
+            byRole.put(role, classifier);
         }
-        return classifier.ruleOf(line);
+        return classifier;
     }
 
     /** Makes followers read each log back to its member's last start. */

@@ -135,6 +135,26 @@ class ZipnetRunbookTest {
         expect(cause, "client-1", fix);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "server-1, unauthorized: MR_TD mismatch peer=id-3, image-mismatch, rebuild its image",
+        "server-1, unauthorized: expired quote peer=id-3, attestation-expired, fetches a new quote",
+        "server-3, remote peer rejected: unauthorized: MR_TD mismatch peer=id-1, image-mismatch, rebuild its image",
+        "server-3, remote peer rejected: unauthorized: clock skew, clock-skew, NTP"
+    })
+    void aRefusalThatStatesItsReason(String writer, String line, String cause, String fix) {
+        instance.isolated = "server-3";
+        instance.warnings.put(writer, line);
+        expect(cause, fix);
+        assertThat(incident().firstCause().subjects()).containsExactly("server-3");
+    }
+
+    @Test
+    void aClientsRefusalThatStatesItsReason() {
+        instance.warnings.put("client-1", "remote peer rejected: unauthorized: MR_TD mismatch");
+        expect("image-mismatch", "client-1", "rebuild its image");
+    }
+
     @Test
     void theTicketOfAnUnmonitoredPeerIsReportedWithItsId() {
         instance.extraMetrics.put(

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.bus.UnknownReason;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Limit;
+import io.quorumwatch.catalogue.RefusalReason;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.judge.ClusterView;
@@ -102,6 +103,11 @@ final class RefusalPart {
             case ENVELOPE_SEALED, AGGREGATE_FORWARDED ->
                 readmission(event.member()).worked(event.at());
             default -> {}
+        }
+        LogEvent reason = RefusalReason.of(event);
+        MemberView subject = reason == null ? null : view.named(reason.member());
+        if (reason != null && subject != null) {
+            hint(view, reason, subject.name());
         }
         if (!plan.inCommittee(event.member())
                 && peer == null
