@@ -7,7 +7,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.Fact;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.desk.evidence.Truth;
-import java.time.Duration;
+import io.quorumwatch.state.history.RefusalHistory;
 import java.time.Instant;
 import java.util.List;
 
@@ -19,9 +19,6 @@ import java.util.List;
  * @param alone it lives, and has no bond
  */
 record Expulsion(Fact refused, Fact alone) {
-
-    /** Who lost its bonds has tried again by then. */
-    private static final Duration TRIES_AGAIN = Duration.ofMillis(67_500);
 
     public static Expulsion of(CaseFile file, MemberCase member, Instant now) {
         Fact refused = Fact.of(
@@ -51,7 +48,7 @@ record Expulsion(Fact refused, Fact alone) {
         if (since == null) {
             return file.anyLogFollowed() ? Truth.FALSE : Truth.UNKNOWN;
         }
-        boolean itself = member.log().readSince(since) && !now.isBefore(since.plus(TRIES_AGAIN));
+        boolean itself = member.log().readSince(since) && !now.isBefore(since.plus(RefusalHistory.LONGEST_RETRY));
         boolean judges = file.committee().stream()
                 .anyMatch(peer -> !peer.equals(member)
                         && peer.log().readSince(since)

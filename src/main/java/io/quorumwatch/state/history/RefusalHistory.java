@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RefusalHistory {
 
-    /** More than twice the longest interval at which a refused member retries. */
+    /** A refused member retries at each announcement of any peer, and those are at most this far apart. */
+    public static final Duration LONGEST_RETRY = Duration.ofMillis(67_500);
+
+    /** More than twice the {@link #LONGEST_RETRY}. */
     public static final Duration MEMORY = Duration.ofSeconds(150);
 
     /** A scrape may show the earlier links for this long after a refusal. */

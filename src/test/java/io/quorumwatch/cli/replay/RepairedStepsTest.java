@@ -64,8 +64,8 @@ class RepairedStepsTest {
             instance.warnings.clear();
             restart(instance, node);
         };
-        assertEnds(instance, instance::run, "server-2", () -> instance.warnings.put(node, "expired quote"), repair, 40);
-        assertThat(instance.time()).as("no recovery period was awaited").isBefore(repairedAt[0].plusSeconds(50));
+        assertEnds(instance, instance::run, "server-2", () -> instance.warnings.put(node, "expired quote"), repair, 80);
+        assertThat(instance.time()).as("no recovery period was awaited").isBefore(repairedAt[0].plusSeconds(90));
     }
 
     private static MockInstance withRefused(String node) {
@@ -103,7 +103,7 @@ class RepairedStepsTest {
         assertThat(instance.incidents()).noneMatch(Incident::resolved);
     }
 
-    /** The new process needs a gossip cycle to find the server that refuses it, and slow discovery can delay its first envelope. */
+    /** The new process can need 67.5 s to find the server that refuses it, and slow discovery can delay its first envelope. */
     @ParameterizedTest
     @ValueSource(ints = {0, 45})
     void aLateRefusalAfterARestartIsNoRecovery(int secondsUntilSealing) {
@@ -113,7 +113,7 @@ class RepairedStepsTest {
         restart(instance, "client-1");
         instance.run(secondsUntilSealing);
         instance.progress = Progress.FINALIZED;
-        instance.run(25);
+        instance.run(65);
         assertThat(instance.firing()).contains(REFUSED);
 
         instance.log("client-1", "WARN", "remote peer rejected: unauthorized");
@@ -134,7 +134,7 @@ class RepairedStepsTest {
                 instance.time(),
                 "client-1",
                 written + "  WARN zipnet_node::roles: remote peer rejected: unauthorized"));
-        instance.run(50);
+        instance.run(90);
         assertThat(instance.firing().contains(REFUSED)).isEqualTo(firing);
     }
 

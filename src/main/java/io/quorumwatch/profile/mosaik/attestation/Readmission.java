@@ -1,7 +1,7 @@
 package io.quorumwatch.profile.mosaik.attestation;
 
 import io.quorumwatch.internal.time.Instants;
-import java.time.Duration;
+import io.quorumwatch.state.history.RefusalHistory;
 import java.time.Instant;
 
 /**
@@ -9,9 +9,6 @@ import java.time.Instant;
  * refused since. Work alone proves nothing, because a refused client keeps sealing. Only times are compared, so lines may come in any order.
  */
 final class Readmission {
-
-    /** Two gossip cycles: by then a process that works has found its peers, and a restart that did not help has been refused. */
-    private static final Duration FIRST_ATTEMPT = Duration.ofSeconds(30);
 
     private Instant startedAt = Instant.MIN;
     private Instant workedAt = Instant.MIN;
@@ -35,10 +32,10 @@ final class Readmission {
         }
     }
 
-    /** From when it counts as admitted after a refusal at this time; {@link Instant#MAX} while nothing shows that. */
+    /** From when it counts as admitted after a refusal at this time; {@link Instant#MAX} while nothing shows that. A restart that did not help has been refused by then. */
     Instant after(Instant refusedAt) {
         return startedAt.isAfter(refusedAt) && !firstWorkedAt.isBefore(startedAt)
-                ? firstWorkedAt.plus(FIRST_ATTEMPT)
+                ? firstWorkedAt.plus(RefusalHistory.LONGEST_RETRY)
                 : Instant.MAX;
     }
 }
