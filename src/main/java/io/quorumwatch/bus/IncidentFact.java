@@ -59,7 +59,7 @@ public record IncidentFact(
         LEADER_CHANGED,
         /** A kind that only a later release knows. */
         OTHER,
-        /** The cluster went down, and has not been seen to serve since. */
+        /** The cluster went down, and has not been seen to serve since. A detail qualifies a start that the agent may have missed. */
         OUTAGE,
         /** The condition in the detail has shown that committed entries were lost. New writes do not bring them back. */
         DATA_LOST,

@@ -21,6 +21,7 @@ import io.quorumwatch.health.HealthPolicy;
 import io.quorumwatch.incident.diagnosis.Headlines;
 import io.quorumwatch.incident.diagnosis.ProcessFacts;
 import io.quorumwatch.internal.time.Instants;
+import io.quorumwatch.restart.StoreDoubt;
 import io.quorumwatch.state.CheckFailure;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.ObservedMember;
@@ -133,12 +134,19 @@ final class IncidentFacts {
         List<ServiceTimeline.Period> outages = state.timeline().outages();
         return outages.isEmpty() || !state.timeline().isDown() || hasServedSince(outages.get(outages.size() - 1))
                 ? known
-                : Optional.of(new IncidentFact(
-                        Kind.OUTAGE,
-                        List.of(),
-                        List.of(),
-                        state.timeline().provenStart(outages.get(outages.size() - 1)),
-                        null));
+                : Optional.of(startOf(outages.get(outages.size() - 1)));
+    }
+
+    private IncidentFact startOf(ServiceTimeline.Period outage) {
+        boolean mayBeEarlier = state.timeline().wasUnseenBefore(outage)
+                || (StoreDoubt.hidesStoreOutage(state)
+                        && state.plan().cluster().options().writeCheck() == null);
+        return new IncidentFact(
+                Kind.OUTAGE,
+                List.of(),
+                List.of(),
+                state.timeline().provenStart(outage),
+                mayBeEarlier ? "or earlier" : null);
     }
 
     /** It is kept through pauses between commits, so that the title does not alternate. */

@@ -193,6 +193,14 @@ public final class ServiceTimeline {
                 .from();
     }
 
+    /** Whether the cluster could not be seen just before one of the {@link #outages}, which may then have begun earlier. */
+    public boolean wasUnseenBefore(Period outage) {
+        return periods().stream()
+                .anyMatch(period -> period.kind == Kind.UNSEEN
+                        && period.until.equals(outage.from)
+                        && period.length().compareTo(MIN_DOWNTIME) >= 0);
+    }
+
     /** Returns the timeline with the margins of the cluster's present settings. */
     ServiceTimeline withMarginsOf(ClusterState cluster) {
         ProvenDowntime next = margins.updated(cluster);

@@ -1041,7 +1041,7 @@ components:
         id: {type: string}
         severity: {enum: [info, warning, page, critical]}
         opened_at: {type: string, format: date-time}
-        down_since: {type: string, format: date-time, description: When the present outage began. Absent unless the title says that the cluster is down.}
+        down_since: {type: string, format: date-time, description: Since when the present outage is proven. Absent unless the title says that the cluster is down.}
         title: {type: string, description: The title of the incident's message.}
         cause: {type: string}
         subjects: {type: array, items: {type: string}}

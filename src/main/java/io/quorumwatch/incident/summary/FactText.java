@@ -97,9 +97,9 @@ record FactText(Incident incident, String leader) {
 
     String outageStart() {
         return facts(Set.of(Kind.OUTAGE))
-                .flatMap(fact -> Stream.ofNullable(fact.since()))
+                .flatMap(fact -> Stream.ofNullable(fact.since())
+                        .map(since -> time(since) + (fact.detail() == null ? "" : " " + fact.detail())))
                 .findFirst()
-                .map(this::time)
                 .orElse("");
     }
 

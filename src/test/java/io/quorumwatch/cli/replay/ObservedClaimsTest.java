@@ -43,6 +43,15 @@ class ObservedClaimsTest {
                 .satisfies(outage -> assertThat(run.secondOf(outage.since())).isBetween(66.0, 71.0));
     }
 
+    /** No member responds from second 14, and the first refuses connections near second 27. */
+    @Test
+    void anOutageThatFollowsUnseenTimeClaimsNoStart() {
+        assertThat(Replayed.of("recordings/etcd/power-cut-restored")
+                        .incidentAt(40)
+                        .summary())
+                .contains("The outage began at 14:26:52 UTC or earlier.");
+    }
+
     @Test
     void theErrorOfACertificateIsQuoted() {
         assertThat(Replayed.of("recordings/etcd/not-yet-valid").incidentAt(60).summary())
