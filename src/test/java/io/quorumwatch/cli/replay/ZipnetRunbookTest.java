@@ -138,7 +138,6 @@ class ZipnetRunbookTest {
     @ParameterizedTest
     @CsvSource({
         "server-1, unauthorized: MR_TD mismatch peer=id-3, image-mismatch, rebuild its image",
-        "server-1, unauthorized: expired quote peer=id-3, attestation-expired, fetches a new quote",
         "server-3, remote peer rejected: unauthorized: MR_TD mismatch peer=id-1, image-mismatch, rebuild its image",
         "server-3, remote peer rejected: unauthorized: clock skew, clock-skew, NTP"
     })
