@@ -1,7 +1,7 @@
 package io.quorumwatch.cli;
 
+import io.quorumwatch.cli.agent.SecretFile;
 import io.quorumwatch.cli.console.CommandFailure;
-import io.quorumwatch.cli.console.SecretFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

@@ -1,6 +1,5 @@
 package io.quorumwatch.cli.agent;
 
-import io.quorumwatch.cli.console.SecretFile;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;

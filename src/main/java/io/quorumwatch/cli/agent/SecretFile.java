@@ -1,5 +1,6 @@
-package io.quorumwatch.cli.console;
+package io.quorumwatch.cli.agent;
 
+import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.config.SecretText;
 import io.quorumwatch.internal.disk.DiskTrouble;
 import java.io.IOException;
