@@ -1181,7 +1181,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: requests pile up on the node, and nothing is committed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: More than 5 requests are waiting, their number grows, and few finish. This text quotes default thresholds; the cluster's may differ. Check whether the disk of the node on its host still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it does, `vault read sys/in-flight-req` shows which requests wait. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: More than 5 requests are waiting, their number grows, and few finish. This text quotes default thresholds; the cluster's may differ. Check whether the disk of the node on its host still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it hangs, an unsealed majority takes over only once the process of the node has exited, which can need SIGKILL. Otherwise `vault read sys/in-flight-req` shows which requests wait. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchResourcesOutsideBaseline
         expr: quorumwatch:condition_firing:alerting{condition="resources-outside-baseline"}
         labels:

@@ -320,7 +320,7 @@ rules:
     description: More than {threshold} requests are waiting, their number grows, and few finish.
     remedy: >-
       Check whether the disk of {member} on {host} still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it hangs, an unsealed majority
-      takes over only once the process of {member} has ended, which can need SIGKILL. Otherwise `vault read sys/in-flight-req` shows which
+      takes over only once the process of {member} has exited, which can need SIGKILL. Otherwise `vault read sys/in-flight-req` shows which
       requests wait.
     action: {inspect: [disk, status]}
     explains: [no-serving-member, member-not-serving]
