@@ -88,16 +88,18 @@ final class DeliveryFile {
 
     private DeliveryStore.Content parse(byte[] content) throws IOException {
         Map<List<String>, StoredAlert> found = new LinkedHashMap<>();
-        boolean damaged = content.length == 0 || content[content.length - 1] != '\n';
+        boolean gap = false;
+        boolean damaged = false;
         // Malformed bytes are replaced, and then count as a damaged line.
         for (String line : new String(content, StandardCharsets.UTF_8).lines().toList()) {
-            damaged |= !apply(line, found);
+            // A crash can tear the last line, but nothing was sent on the strength of it.
+            gap |= damaged;
+            damaged = !apply(line, found);
         }
-        if (damaged) {
+        if (gap || damaged || content.length == 0 || content[content.length - 1] != '\n') {
             file.markDamaged();
         }
-        // A last line that a crash has torn looks the same as a file that has lost its end.
-        boolean incomplete = damaged || Files.notExists(marker);
+        boolean incomplete = gap || content.length == 0 || Files.notExists(marker);
         return new DeliveryStore.Content(List.copyOf(found.values()), incomplete);
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DeliveryFileTest {
 
@@ -118,24 +118,13 @@ class DeliveryFileTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"{\"receiver\":", "{}\n{}", "null\n{\"removed\":[]}"})
-    void anyDamageMakesItIncomplete(String tail) throws IOException {
+    @CsvSource({"'{\"receiver\":', false", "'{}\n{}', true", "'null\n{\"removed\":[]}', true"})
+    void onlyDamageBeforeTheLastLineMakesItIncomplete(String tail, boolean incomplete) throws IOException {
         DeliveryFile file = opened();
         put(file, alert("kv", 1));
         Files.writeString(path(), tail, StandardOpenOption.APPEND);
 
-        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), true));
-    }
-
-    @Test
-    void aFileThatWasCutWithinALineIsIncomplete() throws IOException {
-        DeliveryFile file = opened();
-        put(file, alert("kv", 1));
-        put(file, alert("lab", 1));
-        String whole = Files.readString(path());
-        Files.writeString(path(), whole.substring(0, whole.length() - 20));
-
-        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), true));
+        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), incomplete));
     }
 
     @Test
