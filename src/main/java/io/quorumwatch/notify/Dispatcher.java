@@ -132,7 +132,9 @@ final class Dispatcher {
         List<Incident> incidents = journal.clusters().stream()
                 .flatMap(cluster -> Stream.ofNullable(cluster.open()))
                 .toList();
-        incidents.forEach(incident -> restored.add(incident.id()));
+        if (stored != null) {
+            incidents.forEach(incident -> restored.add(incident.id()));
+        }
         Stream.concat(journal.resolved().stream(), incidents.stream())
                 .sorted(Comparator.comparing(Incident::at))
                 .forEach(this::noteOutage);

@@ -69,15 +69,15 @@ final class UnrecordedAlerts {
         upgrade = journal;
     }
 
-    /** Takes the incidents that the journal has restored. If one of them pages, a missing file has been lost. */
+    /** Takes the incidents that the journal has restored. A missing file may never have existed, so it puts only the clusters that page in doubt. */
     void restore(DeliveryStore.@Nullable Content stored, List<Incident> incidents) {
-        List<Incident> paging = incidents.stream()
-                .filter(incident -> incident.conditions().stream()
-                        .anyMatch(each -> each.severity().pages()))
-                .toList();
-        incomplete = stored == null ? !paging.isEmpty() : stored.incomplete();
-        if (incomplete) {
-            pages.addAll(paging);
+        incomplete = stored != null && stored.incomplete();
+        if (incomplete || stored == null) {
+            incidents.stream()
+                    .filter(incident -> incident.conditions().stream()
+                            .anyMatch(each -> each.severity().pages()))
+                    .forEach(pages::add);
+            pages.forEach(paged -> clusters.add(paged.watched()));
         }
     }
 
