@@ -29,6 +29,6 @@ class LastingDoubtTest {
 
         assertThat(advice.safe()).isFalse();
         assertThat(advice.message()).contains("without approval").doesNotContain("This ends when");
-        assertThat(advice.nextStep()).contains("If it hangs", "unsealed majority", "the process of vault-3 has ended");
+        assertThat(advice.nextStep()).contains("If it hangs", "unsealed majority", "the process of vault-3 has exited");
     }
 }
