@@ -20,10 +20,12 @@ public final class RefusalReason {
 
     private RefusalReason() {}
 
-    /** Returns the reason as an event of the refused member, which has the name that the line gives it; null if the line states none. */
+    /** Returns the reason as an event of the refused member, which has the name that the line gives it; null if the line lacks either. */
     public static @Nullable LogEvent of(LogEvent refusal) {
-        String peer = refusal.field("peer");
-        String refused = refusal.kind() == EventKind.PEER_REFUSED && peer != null ? peer : refusal.member();
+        String refused = refusal.kind() == EventKind.PEER_REFUSED ? refusal.field("peer") : refusal.member();
+        if (refused == null) {
+            return null;
+        }
         return REASONS.stream()
                 .filter(kind -> kind.word().equals(refusal.field(FIELD)))
                 .map(kind -> new LogEvent(
