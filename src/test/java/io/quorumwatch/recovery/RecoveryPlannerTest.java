@@ -71,7 +71,7 @@ class RecoveryPlannerTest {
         assertThat(commands(plan))
                 .contains(
                         "--initial-cluster=node-2=https://m2:2380",
-                        "member add node-0 --learner --peer-urls=https://m0:2380");
+                        "member add --learner --peer-urls=https://m0:2380 -- node-0");
         assertThat(plan.variables()).containsOnlyKeys("BACKUP_DIR", "DATA_DIR", "WAL_DIR");
     }
 
@@ -164,11 +164,13 @@ class RecoveryPlannerTest {
 
         assertThat(cluster.lost("m1").reason()).isEqualTo(Loss.REPLACE);
         assertThat(commands(cluster.lost("m1")))
-                .contains("member remove a1", "member add node-1")
+                .contains("member remove a1", "member add", "-- node-1")
                 .doesNotContain("restore");
 
         cluster.list().remove(1);
-        assertThat(commands(cluster.lost("m1"))).contains("member add node-1").doesNotContain("member remove");
+        assertThat(commands(cluster.lost("m1")))
+                .contains("member add", "-- node-1")
+                .doesNotContain("member remove");
     }
 
     @Test

@@ -229,7 +229,7 @@ recovery:
       at-source: true
       repeat: true
       text: On {source}, add {member} as a learner. If its new host has another peer URL, use that here and when you promote it.
-      run: ETCDCTL_ENDPOINTS={source.url} etcdctl member add {name} --learner --peer-urls={address}
+      run: ETCDCTL_ENDPOINTS={source.url} etcdctl member add --learner --peer-urls={address} -- {name}
     start-learner:
       do: start
       text: >-
