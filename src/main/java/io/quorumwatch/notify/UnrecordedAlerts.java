@@ -69,7 +69,7 @@ final class UnrecordedAlerts {
         upgrade = journal;
     }
 
-    /** Takes the incidents that the journal has restored. A missing file may never have existed, so it puts only the clusters that page in doubt. */
+    /** Takes the incidents that the journal has restored. Without a file they are sent again at once, so only their earlier keys are in doubt. */
     void restore(DeliveryStore.@Nullable Content stored, List<Incident> incidents) {
         incomplete = stored != null && stored.incomplete();
         if (incomplete || stored == null) {
@@ -77,7 +77,6 @@ final class UnrecordedAlerts {
                     .filter(incident -> incident.conditions().stream()
                             .anyMatch(each -> each.severity().pages()))
                     .forEach(pages::add);
-            pages.forEach(paged -> clusters.add(paged.watched()));
         }
     }
 

@@ -6,7 +6,7 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
 import org.junit.jupiter.api.Test;
 
-/** An agent that has never had a message to send has no file of deliveries, but can have an incident in its journal. */
+/** The file of deliveries is missing, but the journal has an open incident. */
 class MissingDeliveriesTest {
 
     private static final IncidentCondition PAGE = Trouble.firing("crash-loop", Severity.PAGE);
@@ -33,9 +33,29 @@ class MissingDeliveriesTest {
         assertThat(world.slack.news()).isEmpty();
     }
 
-    private void restartWith(IncidentCondition condition) {
+    @Test
+    void aLastingOutagePagesOnce() {
+        restartWith(Trouble.firing("quorum-lost", Severity.PAGE), Trouble.firing("cluster-not-ready", Severity.PAGE));
+        world.advance(120);
+
+        assertThat(world.pagerDuty.open())
+                .singleElement()
+                .satisfies(alert -> assertThat(alert.key()).contains("/outage/"));
+    }
+
+    @Test
+    void chatGetsOneResolution() {
+        restartWith(PAGE);
+        world.advance(5);
+        world.recover("kv");
+        world.advance(120);
+
+        assertThat(world.slack.news()).containsExactly("kv page", "kv resolved");
+    }
+
+    private void restartWith(IncidentCondition... conditions) {
         world.kill(world.agent());
-        world.fire("kv", condition);
+        world.fire("kv", conditions);
         world.start(world.agent(), true);
     }
 }

@@ -77,6 +77,10 @@ final class PagerDutyProtocol extends SequentialProtocol {
                 assumed.resolve(shared.clock().wall(), null, assumed.content().causes());
         Outage outage = Outage.of(rules.incident());
         if (!assumed.outage()) {
+            // An outage can have kept the restored page from being sent under its first key.
+            if (table.get(assumed.alias(), assumed.channel().key()) == null) {
+                table.addOpened(assumed.channel().key(), resolved);
+            }
             PageFault.of(assumed, rules.context().conditions()).stream()
                     .flatMap(PageFault::possibleKeys)
                     .forEach(key -> table.addOpened(
