@@ -96,11 +96,11 @@ final class DeliveryFile {
             gap |= damaged;
             damaged = !apply(line, found);
         }
-        if (gap || damaged || content.length == 0 || content[content.length - 1] != '\n') {
+        boolean emptied = content.length == 0;
+        if (gap || damaged || emptied || content[content.length - 1] != '\n') {
             file.markDamaged();
         }
-        boolean incomplete = gap || content.length == 0 || Files.notExists(marker);
-        return new DeliveryStore.Content(List.copyOf(found.values()), incomplete);
+        return new DeliveryStore.Content(List.copyOf(found.values()), gap || Files.notExists(marker), emptied);
     }
 
     private boolean apply(String text, Map<List<String>, StoredAlert> found) throws IOException {

@@ -69,10 +69,10 @@ final class UnrecordedAlerts {
         upgrade = journal;
     }
 
-    /** Takes the incidents that the journal has restored. Without a file they are sent again at once, so only their earlier keys are in doubt. */
+    /** Takes the incidents that the journal has restored. Without any record they are sent again, so only their earlier keys are in doubt. */
     void restore(DeliveryStore.@Nullable Content stored, List<Incident> incidents) {
         incomplete = stored != null && stored.incomplete();
-        if (incomplete || stored == null) {
+        if (stored == null || stored.emptied() || incomplete) {
             incidents.stream()
                     .filter(incident -> incident.conditions().stream()
                             .anyMatch(each -> each.severity().pages()))

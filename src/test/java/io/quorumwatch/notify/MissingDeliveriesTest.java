@@ -53,6 +53,42 @@ class MissingDeliveriesTest {
         assertThat(world.slack.news()).containsExactly("kv page", "kv resolved");
     }
 
+    @Test
+    void afterAnEmptiedFileAnOutageHasOneAlertUntilItEnds() {
+        world.fire(
+                "kv", Trouble.firing("quorum-lost", Severity.PAGE), Trouble.firing("cluster-not-ready", Severity.PAGE));
+        world.advance(30);
+        restartWithEmptiedFile();
+        world.advance(120);
+
+        assertThat(world.pagerDuty.open())
+                .singleElement()
+                .satisfies(alert -> assertThat(alert.key()).contains("/outage/"));
+        world.recover("kv");
+        world.advance(120);
+        assertThat(world.pagerDuty.open()).isEmpty();
+    }
+
+    @Test
+    void afterAnEmptiedFileARepairedFaultIsOnlyResolved() {
+        world.fire("kv", PAGE);
+        world.advance(30);
+        assertThat(world.pagerDuty.news()).containsExactly("kv page");
+        restartWithEmptiedFile();
+        world.advance(5);
+        world.recover("kv");
+        world.advance(120);
+
+        assertThat(world.pagerDuty.news()).doesNotContain("kv page");
+        assertThat(world.pagerDuty.open()).isEmpty();
+    }
+
+    private void restartWithEmptiedFile() {
+        world.kill(world.agent());
+        world.agent().emptyDeliveries();
+        world.start(world.agent());
+    }
+
     private void restartWith(IncidentCondition... conditions) {
         world.kill(world.agent());
         world.fire("kv", conditions);

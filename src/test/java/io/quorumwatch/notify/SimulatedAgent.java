@@ -81,6 +81,7 @@ final class SimulatedAgent
     private boolean synced;
 
     private boolean incomplete;
+    private boolean emptied;
     private int run;
     private Instant startedAt = Instant.MIN;
     private @Nullable Dispatcher dispatcher;
@@ -117,7 +118,8 @@ final class SimulatedAgent
         dispatcher.useActivity(activity);
         dispatcher.useMessageListener(world.messageEvents::add);
         dispatcher.configure(world.settings());
-        dispatcher.restore(withoutFile ? null : new Content(List.copyOf(disk.values()), incomplete), journal);
+        dispatcher.restore(withoutFile ? null : new Content(List.copyOf(disk.values()), incomplete, emptied), journal);
+        emptied = false;
         dispatcher.watch(world.plans());
         tick();
     }
@@ -140,6 +142,11 @@ final class SimulatedAgent
     void loseDeliveries() {
         disk.clear();
         incomplete = true;
+    }
+
+    void emptyDeliveries() {
+        disk.clear();
+        emptied = true;
     }
 
     /** Empties the state directory, and returns the alerts that it had. */
