@@ -148,6 +148,11 @@ public record PageFault(
         return Stream.concat(Stream.of(ownKey()), ofMembers).distinct();
     }
 
+    /** Whether it pages, and does not merely restate an outage. */
+    public boolean pagesBesideOutage(ConditionLookup lookup) {
+        return pages() && !lookup.meansOutage(condition);
+    }
+
     /** Whether the page has reported its condition, on any member. */
     public boolean hasReportedCondition(PageReasons reasons) {
         return reasons.sent().contains(CONDITION + condition.condition());

@@ -125,9 +125,13 @@ final class UnrecordedAlerts {
         if (!shared.gate().isAlone()) {
             return true;
         }
-        Change current = open.of(cluster);
+        // A renamed cluster keeps its alias, and with it its keys.
+        boolean paging = open.all().stream()
+                .filter(each -> each.alias().equals(cluster)
+                        || each.incident().watched().equals(cluster))
+                .anyMatch(each -> each.incident().severity().pages());
         boolean over = watched ? health.serves(cluster) : !health.awaitsClusters();
-        if (!over || (current != null && current.incident().severity().pages())) {
+        if (!over || paging) {
             return false;
         }
         ClusterContext context = contexts.apply(cluster, cluster);

@@ -2,14 +2,19 @@ package io.quorumwatch.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The file of deliveries is missing, but the journal has an open incident. */
 class MissingDeliveriesTest {
 
     private static final IncidentCondition PAGE = Trouble.firing("crash-loop", Severity.PAGE);
+    private static final IncidentCondition[] OUTAGE = {
+        Trouble.firing("quorum-lost", Severity.PAGE), Trouble.firing("cluster-not-ready", Severity.PAGE)
+    };
 
     private final Simulation world = new Simulation(1, "kv", "lab");
 
@@ -35,7 +40,7 @@ class MissingDeliveriesTest {
 
     @Test
     void aLastingOutagePagesOnce() {
-        restartWith(Trouble.firing("quorum-lost", Severity.PAGE), Trouble.firing("cluster-not-ready", Severity.PAGE));
+        restartWith(OUTAGE);
         world.advance(120);
 
         assertThat(world.pagerDuty.open())
@@ -55,8 +60,7 @@ class MissingDeliveriesTest {
 
     @Test
     void afterAnEmptiedFileAnOutageHasOneAlertUntilItEnds() {
-        world.fire(
-                "kv", Trouble.firing("quorum-lost", Severity.PAGE), Trouble.firing("cluster-not-ready", Severity.PAGE));
+        world.fire("kv", OUTAGE);
         world.advance(30);
         restartWithEmptiedFile();
         world.advance(120);
@@ -81,6 +85,38 @@ class MissingDeliveriesTest {
 
         assertThat(world.pagerDuty.news()).doesNotContain("kv page");
         assertThat(world.pagerDuty.open()).isEmpty();
+    }
+
+    @Test
+    void renamingAClusterDoesNotResolveItsOutage() {
+        world.fire("kv", OUTAGE);
+        world.advance(30);
+        restartWithEmptiedFile();
+        world.advance(100);
+        int sent = world.pagerDuty.messages.size();
+
+        Incident incident = world.open.get("kv");
+        world.unwatch("kv");
+        world.watch(Simulation.plan("store", Map.of()));
+        world.open.put("store", incident);
+        world.fire("store", OUTAGE);
+        world.advance(300);
+
+        assertThat(world.pagerDuty.messages.stream().skip(sent)).noneMatch(message -> message.severity() == null);
+        assertThat(world.pagerDuty.open()).hasSize(1);
+    }
+
+    @Test
+    void anOutageAloneDoesNotResolveTheKeyOfAnotherPage() {
+        restartWith(OUTAGE);
+        world.advance(100);
+        world.recover("kv");
+        world.advance(120);
+
+        assertThat(world.pagerDuty.open()).isEmpty();
+        assertThat(world.pagerDuty.messages)
+                .isNotEmpty()
+                .noneMatch(message -> message.key().endsWith("/kv"));
     }
 
     private void restartWithEmptiedFile() {

@@ -6,6 +6,7 @@ import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertRules;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
+import io.quorumwatch.notify.ConditionLookup;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.DeliveryReason;
@@ -19,6 +20,7 @@ import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -77,11 +79,14 @@ final class PagerDutyProtocol extends SequentialProtocol {
                 assumed.resolve(shared.clock().wall(), null, assumed.content().causes());
         Outage outage = Outage.of(rules.incident());
         if (!assumed.outage()) {
-            // An outage can have kept the restored page from being sent under its first key.
-            if (table.get(assumed.alias(), assumed.channel().key()) == null) {
+            ConditionLookup lookup = rules.context().conditions();
+            List<PageFault> faults = PageFault.of(assumed, lookup);
+            // Only a page beside the outage can have used the first key, which an independent agent shares.
+            boolean paged = faults.stream().anyMatch(fault -> fault.pagesBesideOutage(lookup));
+            if (paged && table.get(assumed.alias(), assumed.channel().key()) == null) {
                 table.addOpened(assumed.channel().key(), resolved);
             }
-            PageFault.of(assumed, rules.context().conditions()).stream()
+            faults.stream()
                     .flatMap(PageFault::possibleKeys)
                     .forEach(key -> table.addOpened(
                             assumed.channel().key() + "/" + key,
