@@ -4,6 +4,7 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.state.link.Link;
 import java.util.Comparator;
@@ -148,9 +149,9 @@ public record PageFault(
         return Stream.concat(Stream.of(ownKey()), ofMembers).distinct();
     }
 
-    /** Whether it pages, and does not merely restate an outage. */
-    public boolean pagesBesideOutage(ConditionLookup lookup) {
-        return pages() && !lookup.meansOutage(condition);
+    /** Whether it pages, and does not merely restate the incident's outage, which is null if it has had none. */
+    public boolean pagesBeside(@Nullable Outage outage, ConditionLookup lookup) {
+        return pages() && (outage == null || !lookup.meansOutage(condition));
     }
 
     /** Whether the page has reported its condition, on any member. */

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.incident.journal.Remembered;
+import io.quorumwatch.incident.journal.Untold;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -117,6 +120,21 @@ class MissingDeliveriesTest {
         assertThat(world.pagerDuty.messages)
                 .isNotEmpty()
                 .noneMatch(message -> message.key().endsWith("/kv"));
+    }
+
+    @Test
+    void thePageOfARemovedClusterIsResolved() {
+        world.fire("kv", PAGE);
+        world.advance(30);
+        assertThat(world.pagerDuty.open()).hasSize(1);
+        world.kill(world.agent());
+        world.agent().emptyDeliveries();
+        Remembered journal = world.journal(Untold.NOTHING, List.of());
+        world.unwatch("kv");
+        world.agent().start(journal, false);
+        world.advance(300);
+
+        assertThat(world.pagerDuty.open()).isEmpty();
     }
 
     private void restartWithEmptiedFile() {

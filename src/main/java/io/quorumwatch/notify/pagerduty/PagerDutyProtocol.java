@@ -82,7 +82,7 @@ final class PagerDutyProtocol extends SequentialProtocol {
             ConditionLookup lookup = rules.context().conditions();
             List<PageFault> faults = PageFault.of(assumed, lookup);
             // Only a page beside the outage can have used the first key, which an independent agent shares.
-            boolean paged = faults.stream().anyMatch(fault -> fault.pagesBesideOutage(lookup));
+            boolean paged = faults.stream().anyMatch(fault -> fault.pagesBeside(outage, lookup));
             if (paged && table.get(assumed.alias(), assumed.channel().key()) == null) {
                 table.addOpened(assumed.channel().key(), resolved);
             }
