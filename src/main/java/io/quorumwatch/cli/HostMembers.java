@@ -25,21 +25,29 @@ final class HostMembers {
     /** A member and the host in its URL, which is null if that says nothing about where it runs. */
     private record Placed(Member member, @Nullable String server) {}
 
+    /**
+     * What was found on a host.
+     *
+     * @param members in the order of their clusters' names
+     * @param otherClusters the watched clusters without such a member. One may still run there under an address that was not given
+     */
+    record Found(List<Member> members, List<String> otherClusters) {}
+
     private HostMembers(AgentAddress agent) {
         this.agent = agent;
     }
 
     /**
-     * Returns the members in the order of their clusters' names.
+     * Matches every watched member against the host.
      *
      * @param hosts the names and addresses of one host
      * @throws CommandFailure if there is no member, or if there may be more
      */
-    static List<Member> find(AgentAddress agent, List<String> hosts) {
+    static Found find(AgentAddress agent, List<String> hosts) {
         return new HostMembers(agent).on(hosts);
     }
 
-    private List<Member> on(List<String> hosts) {
+    private Found on(List<String> hosts) {
         String self = joinedAgent();
         List<Placed> all = clusters().flatMap(each -> membersOf(each, self)).toList();
         // A member that is named after the host shows another of its addresses.
@@ -60,7 +68,14 @@ final class HostMembers {
             throw CommandFailure.usage("--host: no watched member runs on " + String.join(" or ", hosts)
                     + "; give the name or address by which the agent reaches it");
         }
-        return members;
+        List<String> otherClusters = all.stream()
+                .map(each -> each.member().cluster())
+                .distinct()
+                .filter(cluster ->
+                        members.stream().noneMatch(each -> each.cluster().equals(cluster)))
+                .sorted()
+                .toList();
+        return new Found(members, otherClusters);
     }
 
     private static boolean isNamedAfter(Placed placed, List<String> hosts) {

@@ -3,6 +3,7 @@ package io.quorumwatch.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.quorumwatch.bus.Prose;
 import io.quorumwatch.cli.RestartRequests.Member;
 import io.quorumwatch.cli.RestartRequests.Outcome;
 import io.quorumwatch.cli.console.CommandFailure;
@@ -20,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * two callers cannot wait for each other.
  *
  * @param members sorted by cluster
+ * @param unchecked the watched clusters of which no member was found on the host
  */
-record HostRestart(String host, List<Member> members, RestartRequests requests) {
+record HostRestart(String host, List<Member> members, List<String> unchecked, RestartRequests requests) {
 
     /** Returns the refusal that no wait can end, or null. */
     @Nullable
@@ -119,8 +121,18 @@ record HostRestart(String host, List<Member> members, RestartRequests requests) 
             case ExitCode.FAILED -> host + " is NOT safe to restart.";
             default -> "It is unknown whether " + host + " is safe to restart.";
         };
-        return new Outcome(
-                exitCode, verdict + "\n" + lines(outcomes), json(outcomes).put("safe", exitCode == ExitCode.OK));
+        boolean safe = exitCode == ExitCode.OK;
+        ObjectNode json = json(outcomes).put("safe", safe);
+        unchecked.forEach(json.putArray("unchecked_clusters")::add);
+        return new Outcome(exitCode, verdict + "\n" + lines(outcomes) + (safe ? uncheckedLine() : ""), json);
+    }
+
+    /** The command cannot list a remote host's addresses, so an approval states what it does not cover. */
+    private String uncheckedLine() {
+        return unchecked.isEmpty()
+                ? ""
+                : "\nNot checked: " + Prose.list(unchecked) + ". No member was found on " + host
+                        + "; if one runs there under another address, add that address with --host.";
     }
 
     /** A missing answer outranks a refusal. */

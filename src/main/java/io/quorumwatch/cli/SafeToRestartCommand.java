@@ -161,7 +161,8 @@ final class SafeToRestartCommand implements Callable<Integer> {
     }
 
     private Outcome askForHost(RestartRequests requests) {
-        HostRestart host = new HostRestart(hosts.get(0), HostMembers.find(agent, hosts), requests);
+        HostMembers.Found found = HostMembers.find(agent, hosts);
+        HostRestart host = new HostRestart(hosts.get(0), found.members(), found.otherClusters(), requests);
         if (release) {
             return host.release(force);
         }

@@ -75,6 +75,18 @@ class HostRestartTest {
     }
 
     @Test
+    void anApprovalNamesTheClustersThatItDoesNotCover() {
+        members(DB, "{'name':'pg-1','address':'http://198.51.100.1:8008'}");
+
+        Ended partial = run(HOST);
+        assertThat(partial.code()).isZero();
+        assertThat(partial.outLines()).last().asString().startsWith("Not checked: db. ");
+        assertThat(new JsonObject(run(HOST, "--format=json").out()).getJsonArray("unchecked_clusters"))
+                .containsExactly("db");
+        assertThat(run(HOST, "--host=198.51.100.1").out()).doesNotContain("Not checked");
+    }
+
+    @Test
     void aMemberThatIsNamedAfterTheHostShowsItsAddress() {
         members(DB, "{'name':'localhost','address':'http://203.0.113.1:8008'}");
 
