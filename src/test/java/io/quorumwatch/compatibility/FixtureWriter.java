@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorumwatch.FleetTraffic;
+import io.quorumwatch.source.discovery.KeptLeaderFixture;
 import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.process.EtcdCluster;
 import io.quorumwatch.testing.process.Eventually;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
 /** Writes the fixtures that need a running release. {@code scripts/write-fixtures} starts it with the release's own classes. */
 final class FixtureWriter {
@@ -47,6 +49,7 @@ final class FixtureWriter {
             writeResponses(fixtures, work.path());
             writeFleetMessages(fixtures, Files.createDirectory(work.path().resolve("fleet")));
             writeJournal(fixtures.resolve("journal"), work.path().resolve("outage"));
+            writeRosters(fixtures, work.path().resolve("discovery"));
         }
     }
 
@@ -117,6 +120,15 @@ final class FixtureWriter {
         }
         for (String file : STORED) {
             write(fixtures.resolve(file), Files.readString(journal.resolve(file)));
+        }
+    }
+
+    private static void writeRosters(Path fixtures, Path state) throws Exception {
+        KeptLeaderFixture.write(state);
+        try (Stream<Path> rosters = Files.list(state.resolve("rosters"))) {
+            for (Path file : rosters.toList()) {
+                write(fixtures.resolve("journal").resolve(state.relativize(file)), Files.readString(file));
+            }
         }
     }
 

@@ -19,7 +19,7 @@ import java.util.List;
  * names, responses and fleet messages.
  *
  * <p>The journal and recording of be29dc5 come from running {@code agent.yaml} against mock members, with etcd-2 down.
- * Rosters belong to the clusters in the {@code fleet.yaml} beside them; later releases store them as 0.3.0 does.
+ * Rosters belong to the clusters in the {@code fleet.yaml} beside them, or in a {@code journal} to {@code KeptLeaderFixture}.
  * {@code cb43af44/journal} is from an agent that was stopped while two of the three real etcd members of {@code kv} were down. So is
  * {@code e58e805a/journal}, whose incident was acknowledged. That release's classes wrote its first 30 days of history, with a simulated clock.
  * {@code 5764e7b9/journal} has the same outage, with an acknowledgement that expires and the last known members.

@@ -13,6 +13,8 @@ import io.quorumwatch.testing.TestClusters;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +59,23 @@ class ReleasedRostersTest {
         assertThat(found.members())
                 .extracting(MemberConfig::name, MemberConfig::displayUrl)
                 .contains(tuple("etcd-1", voter));
+    }
+
+    @Test
+    void theFixtureOfThisBuildRestoresItsLeader(@TempDir Path state) throws Exception {
+        KeptLeaderFixture.write(state);
+
+        assertThat(membersAfterAllLeaveDns(state)).hasSize(1);
+    }
+
+    private static List<MemberConfig> membersAfterAllLeaveDns(Path state) throws Exception {
+        ClusterConfig cluster = KeptLeaderFixture.cluster();
+        Roster roster = new Roster();
+        roster.restore(
+                new RosterStore(StateDirectories.of(state)).load(RosterStore.key(cluster)),
+                Objects.requireNonNull(cluster.discover()));
+        return roster.resolve(cluster, MemberLists.terms(Profiles.load(), cluster), List.of())
+                .members();
     }
 
     private static ClusterConfig cluster(Path release, String name) {
