@@ -3,7 +3,6 @@ package io.quorumwatch.cli;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.quorumwatch.bus.Prose;
 import io.quorumwatch.cli.RestartRequests.Member;
 import io.quorumwatch.cli.RestartRequests.Outcome;
 import io.quorumwatch.cli.console.CommandFailure;
@@ -131,8 +130,8 @@ record HostRestart(String host, List<Member> members, List<String> unchecked, Re
     private String uncheckedLine() {
         return unchecked.isEmpty()
                 ? ""
-                : "\nNot checked: " + Prose.list(unchecked) + ". No member was found on " + host
-                        + "; if one runs there under another address, add that address with --host.";
+                : "\nNot checked: " + String.join(", ", unchecked)
+                        + " (no member found on this host). If one runs there under another address, add that with --host.";
     }
 
     /** A missing answer outranks a refusal. */

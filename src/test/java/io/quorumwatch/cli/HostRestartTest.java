@@ -80,7 +80,7 @@ class HostRestartTest {
 
         Ended partial = run(HOST);
         assertThat(partial.code()).isZero();
-        assertThat(partial.outLines()).last().asString().startsWith("Not checked: db. ");
+        assertThat(partial.outLines()).last().asString().startsWith("Not checked: db (no member found");
         assertThat(new JsonObject(run(HOST, "--format=json").out()).getJsonArray("unchecked_clusters"))
                 .containsExactly("db");
         assertThat(run(HOST, "--host=198.51.100.1").out()).doesNotContain("Not checked");
