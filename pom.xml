@@ -6,7 +6,7 @@
 
   <groupId>io.quorumwatch</groupId>
   <artifactId>quorumwatch</artifactId>
-  <version>0.15.0</version>
+  <version>0.16.0</version>
   <packaging>jar</packaging>
   <name>Quorumwatch</name>
   <description>A reactive watcher of committees and Raft-like clusters, built on Vert.x.</description>
@@ -27,9 +27,11 @@
     <executable.name>quorumwatch</executable.name>
     <maven.test.skip>false</maven.test.skip>
 
-    <!-- The newest set that resolves together: one minor of Vert.x, never mixed, no ranges. -->
+    <!-- The newest set that resolves together: one minor of Vert.x, no ranges. -->
     <vertx.version>5.2.3</vertx.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <!-- Earlier patches leak the buffers of a paused request when its connection closes. -->
+    <vertx-core.version>5.2.5</vertx-core.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jmustache.version>1.16</jmustache.version>
     <jackson.version>2.23.0</jackson.version>
     <!-- The oldest that a host may choose. src/it/host also runs on these. -->
@@ -139,6 +141,11 @@
         <version>${netty.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <dependency>
+        <groupId>io.vertx</groupId>
+        <artifactId>vertx-core</artifactId>
+        <version>${vertx-core.version}</version>
       </dependency>
       <dependency>
         <groupId>io.vertx</groupId>

@@ -92,7 +92,7 @@ spec:
           volumeMounts:
             - {name: data, mountPath: /var/lib/etcd}
         - name: quorumwatch
-          image: localhost/quorumwatch:0.15.0
+          image: localhost/quorumwatch:0.16.0
           args: [run, --config=/etc/quorumwatch/quorumwatch.yaml, --reload-on-change]
           env: *pod-name
           securityContext: *restricted

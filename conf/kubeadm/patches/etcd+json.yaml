@@ -4,7 +4,7 @@
   value:
     name: quorumwatch
     # Replace with the image that you built from conf/Containerfile.
-    image: localhost/quorumwatch:0.15.0
+    image: localhost/quorumwatch:0.16.0
     args: [run, --config=/etc/quorumwatch/quorumwatch.yaml, --reload-on-change]
     # There is no readiness probe, because it would also decide whether the etcd pod is ready.
     livenessProbe:
