@@ -3,7 +3,7 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.blindspot.CheckBlindSpots;
 import io.quorumwatch.bus.ScrapeFailure;
 import io.quorumwatch.cli.check.ProfileDetector.Detection;
-import io.quorumwatch.cli.check.StarterConfig.Member;
+import io.quorumwatch.cli.check.StarterConfig.Cluster;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.Complaints;
 import io.quorumwatch.cli.console.Console;
@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         description = {
             "Detect the profile of running members and print a configuration.",
-            "If the system lists its members, one address is enough.",
+            "If a system lists its members, one address of each cluster is enough.",
             "Example: quorumwatch init --name kv host1:2379 > quorumwatch.yaml"
         },
         exitCodeList = {
@@ -67,7 +68,11 @@ public final class InitCommand implements Callable<Integer> {
             description = "The URL or HOST:PORT of one or more members, separated by spaces or commas")
     private List<String> urls = new ArrayList<>();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "Cluster name; default: the name of the profile")
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description =
+                    "Cluster name, or the prefix of several; default: Patroni's scope, or the name of the profile")
     private @Nullable String name;
 
     @Option(
@@ -105,15 +110,19 @@ public final class InitCommand implements Callable<Integer> {
                         .ifPresentOrElse(detected::add, () -> failed.add(member));
             }
             MemberFinder finder = new MemberFinder(scraper, access.hasCredentials(), this::approve);
-            Map<String, List<Member>> clusters = new LinkedHashMap<>();
-            Map<String, Integer> grpcPorts = new HashMap<>();
-            byProfile(detected).forEach((profile, detections) -> {
-                int port = grpcPort == 0
-                        ? ports.findGrpcPort(detections.get(0), sharedAccess(given))
-                        : givenGrpcPort(profile);
-                grpcPorts.put(profile, port);
-                clusters.put(profile, finder.complete(detections, failed, sharedAccess(given), port));
-            });
+            List<Cluster> clusters = new ArrayList<>();
+            MemberConfig.Access shared = sharedAccess(given);
+            Map<Detection, Integer> knownPorts = new HashMap<>();
+            ToIntFunction<List<Detection>> port = members -> knownPorts.computeIfAbsent(
+                    members.get(0),
+                    first -> grpcPort == 0
+                            ? ports.findGrpcPort(first, shared)
+                            : givenGrpcPort(first.match().profile()));
+            for (List<Detection> ofProfile : byProfile(detected).values()) {
+                for (List<Detection> members : finder.separate(ofProfile, shared, port.applyAsInt(ofProfile))) {
+                    clusters.add(finder.complete(members, failed, shared, port.applyAsInt(members)));
+                }
+            }
             int code = ExitCode.OK;
             for (MemberConfig member : failed) {
                 if (!finder.isListed(member)) {
@@ -124,8 +133,9 @@ public final class InitCommand implements Callable<Integer> {
             // A configuration with only some of the members would have the wrong quorum.
             if (code == ExitCode.OK) {
                 List<String> warnings = new ArrayList<>(finder.warnings());
-                clusters.forEach((profile, members) -> warnings.addAll(StarterConfig.replacedNames(profile, members)));
-                print(config, clusters, grpcPorts, warnings);
+                clusters.forEach(each -> warnings.addAll(StarterConfig.replacedNames(each.profile(), each.members())));
+                print(config, clusters, warnings);
+                noteUnwritten(given, clusters);
             }
             return code;
         }
@@ -169,18 +179,32 @@ public final class InitCommand implements Callable<Integer> {
         }
     }
 
-    private void print(
-            StarterConfig config,
-            Map<String, List<Member>> clusters,
-            Map<String, Integer> grpcPorts,
-            List<String> warnings) {
-        config.render(clusters, grpcPorts, warnings).lines().forEach(console.out()::println);
+    private void print(StarterConfig config, List<Cluster> clusters, List<String> warnings) {
+        config.render(clusters, warnings).lines().forEach(console.out()::println);
         warnings.forEach(this::warn);
-        clusters.keySet().forEach(this::noteUncheckedWrites);
-        if (clusters.values().stream()
-                .flatMap(List::stream)
+        clusters.stream().map(Cluster::profile).distinct().forEach(this::noteUncheckedWrites);
+        if (clusters.stream()
+                .flatMap(cluster -> cluster.members().stream())
                 .anyMatch(member -> !Urls.secrets(member.detection().url()).isEmpty())) {
             warn("if a URL contains a key, replace it with ${NAME} or use url-file");
+        }
+    }
+
+    /** A given address is replaced if its member has another, such as the one that it advertises. */
+    private void noteUnwritten(List<MemberConfig> given, List<Cluster> clusters) {
+        Set<String> written = clusters.stream()
+                .flatMap(cluster -> cluster.members().stream())
+                .map(member -> UrlHost.memberName(member.detection().url()))
+                .collect(Collectors.toSet());
+        List<String> replaced = given.stream()
+                .map(member -> UrlHost.memberName(Objects.requireNonNull(member.metrics())))
+                .filter(address -> !written.contains(address))
+                .distinct()
+                .toList();
+        if (!replaced.isEmpty()) {
+            console.err()
+                    .println("quorumwatch: note: replaced by another address of the same member: "
+                            + String.join(", ", replaced));
         }
     }
 

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Compares the configured members of a cluster with those that the cluster itself reports. */
 final class MemberCoverage {
@@ -26,16 +25,15 @@ final class MemberCoverage {
     /** The reason of the only warning that fails {@code check --live}. */
     static final String NO_LEADER = "no_leader";
 
+    private static final int USUAL_SIZE = 3;
+
     private MemberCoverage() {}
 
     /** Also reports a cluster that should have a leader and shows none, unless the leader may be a member that was not read. */
     static List<ConfigWarning> warnings(
             ClusterConfig cluster, Profile profile, List<Observation> observed, List<MemberConfig> failed) {
-        List<ConfigWarning> coverage = warnings(
-                cluster.name(),
-                observed,
-                failed,
-                cluster.discover() == null ? null : cluster.discover().memberList());
+        List<ConfigWarning> missing = missing(cluster, observed, failed);
+        List<ConfigWarning> coverage = isPartialOnPurpose(cluster, observed) ? List.of() : missing;
         List<MemberReading> voters = observed.stream()
                 .filter(each -> profile.voters().contains(each.member().role()))
                 .map(Observation::reading)
@@ -48,7 +46,7 @@ final class MemberCoverage {
         boolean known = profile.deriver() == null
                 || voters.stream().allMatch(voter -> voter.signals().has(Signal.LEADS));
         boolean followed = voters.stream().anyMatch(voter -> voter.signals().isTrue(Signal.HEARS_LEADER));
-        boolean othersExist = ListedMember.of(observed).isEmpty() ? countedMembers(voters) > 0 : !coverage.isEmpty();
+        boolean othersExist = ListedMember.of(observed).isEmpty() ? countedMembers(voters) > 0 : !missing.isEmpty();
         if (!needsLeader
                 || !known
                 || voters.isEmpty()
@@ -71,18 +69,31 @@ final class MemberCoverage {
                 .toList();
     }
 
+    /** Whether {@code committee-size} exceeds the configured members, and accounts for all voters that the cluster shows. */
+    private static boolean isPartialOnPurpose(ClusterConfig cluster, List<Observation> observed) {
+        List<ListedMember> list = ListedMember.of(observed);
+        long shown = list.isEmpty()
+                ? observed.size()
+                        + otherMembers(
+                                observed.stream().map(Observation::reading).toList())
+                : list.stream().filter(entry -> !entry.peer().learner()).count();
+        int declared = cluster.parameters().committeeSize(0);
+        return declared > cluster.members().size() && declared >= shown;
+    }
+
     /**
      * Warns of voters that are not watched, and of a member list that cannot be read.
      *
      * @param failed the configured members that did not respond, whose ids are therefore unknown
      */
-    static List<ConfigWarning> warnings(
-            String cluster, List<Observation> observed, List<MemberConfig> failed, @Nullable AllowedHosts followed) {
+    static List<ConfigWarning> missing(ClusterConfig cluster, List<Observation> observed, List<MemberConfig> failed) {
         List<ListedMember> list = ListedMember.of(observed);
-        String key = cluster + ".members";
+        String key = cluster.name() + ".members";
         if (list.isEmpty()) {
-            return withoutList(key, observed, failed.size());
+            return withoutList(key, cluster, observed, failed.size());
         }
+        AllowedHosts followed =
+                cluster.discover() == null ? null : cluster.discover().memberList();
         boolean unidentified =
                 failed.stream().anyMatch(member -> list.stream().noneMatch(entry -> mayBe(entry, member)));
         return list.stream()
@@ -111,7 +122,8 @@ final class MemberCoverage {
         return entry.urls().stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 
-    private static List<ConfigWarning> withoutList(String key, List<Observation> observed, int failed) {
+    private static List<ConfigWarning> withoutList(
+            String key, ClusterConfig cluster, List<Observation> observed, int failed) {
         List<MemberReading> readings =
                 observed.stream().map(Observation::reading).toList();
         List<ConfigWarning> warnings = new ArrayList<>();
@@ -121,6 +133,7 @@ final class MemberCoverage {
                 .distinct()
                 .forEach(reason -> warnings.add(new ConfigWarning(key, "no_member_list", reason)));
         int others = otherMembers(readings);
+        int configured = readings.size() + failed;
         if (others > failed) {
             boolean onlyLearners =
                     readings.stream().allMatch(reading -> reading.signals().isTrue(Signal.LEARNER));
@@ -132,8 +145,22 @@ final class MemberCoverage {
                             + (onlyLearners
                                     ? "a learner cannot list them, so run init with the address of a voter"
                                     : "add every member")));
+        } else if (cluster.parameters().committeeSize(0) == 0
+                && configured < USUAL_SIZE
+                && observed.stream().anyMatch(MemberCoverage::isElectedExternally)) {
+            warnings.add(new ConfigWarning(
+                    key,
+                    "members_unknown",
+                    "the configuration has only " + Counted.of(configured, "member")
+                            + ", and the cluster does not show whether it has more; add every member, or set"
+                            + " parameters: {committee-size: " + configured + "} if there is no other"));
         }
         return warnings;
+    }
+
+    /** Such a member, as of Vault on Consul, neither lists nor counts the others. */
+    static boolean isElectedExternally(Observation observed) {
+        return observed.reading().signals().get("elected-externally") > 0;
     }
 
     /** The least number of members that exist beside those that were read. */

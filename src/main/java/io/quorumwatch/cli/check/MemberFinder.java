@@ -1,6 +1,7 @@
 package io.quorumwatch.cli.check;
 
 import io.quorumwatch.cli.check.ProfileDetector.Detection;
+import io.quorumwatch.cli.check.StarterConfig.Cluster;
 import io.quorumwatch.cli.check.StarterConfig.Member;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
@@ -8,7 +9,7 @@ import io.quorumwatch.config.MemberConfig.Access;
 import io.quorumwatch.config.access.UrlHost;
 import io.quorumwatch.profile.ProfileMatch;
 import io.quorumwatch.profile.Profiles;
-import io.quorumwatch.profile.definition.JsonSources;
+import io.quorumwatch.profile.definition.Profile;
 import io.quorumwatch.source.scrape.json.JsonRequest;
 import io.quorumwatch.source.scrape.probe.ProbePlan;
 import io.quorumwatch.source.scrape.probe.ProbePlan.Listener;
@@ -18,16 +19,19 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Completes the members that were given to {@code init} from their cluster's member list. The list is foreign input: a listed address
+ * Sorts the members that were given to {@code init} into clusters, and completes each from its member list. The list is foreign input: a listed address
  * is contacted only after approval, and is left out if it leads to a different member.
  */
 final class MemberFinder {
@@ -59,23 +63,88 @@ final class MemberFinder {
                 || grpcAddresses.contains(UrlHost.memberName(url(member)));
     }
 
+    /** Sorts detected members of one profile into their clusters. */
+    List<List<Detection>> separate(List<Detection> given, Access access, int grpcPort) {
+        if (given.size() == 1) {
+            return List.of(given);
+        }
+        // A reader takes all its members for one cluster, so each is read alone.
+        List<Observation> observed = new ArrayList<>();
+        ClusterConfig all = cluster(given, access, grpcPort);
+        scrape(all, new HashMap<>()).forEach(scrape -> observed.addAll(scraper.observe(all, List.of(scrape))));
+        List<List<Observation>> clusters = ClusterMarks.clusters(observed);
+        if (clusters.size() < 2) {
+            return List.of(given);
+        }
+        return List.copyOf(given.stream()
+                .collect(Collectors.groupingBy(
+                        each -> clusterOf(each.url(), clusters), LinkedHashMap::new, Collectors.toList()))
+                .values());
+    }
+
+    /** A member that shows no cluster, such as a sealed Vault node, may be in a list. Otherwise its port is the best guess. */
+    private List<Observation> clusterOf(URI url, List<List<Observation>> clusters) {
+        return first(clusters, each -> url(each.member()).equals(url))
+                .or(() -> first(
+                        clusters,
+                        each -> ListedMember.of(List.of(each)).stream()
+                                .flatMap(entry -> entry.urls().stream())
+                                .anyMatch(advertised -> ListedMember.sameOrigin(advertised, url))))
+                .orElseGet(() -> {
+                    List<Observation> guess = first(
+                                    clusters, each -> url(each.member()).getPort() == url.getPort())
+                            .orElse(clusters.get(0));
+                    warnings.add(UrlHost.memberName(url) + " does not show its cluster, and is written beside "
+                            + UrlHost.memberName(url(guess.get(0).member())) + "; move it if that is wrong");
+                    return guess;
+                });
+    }
+
+    private static Optional<List<Observation>> first(List<List<Observation>> clusters, Predicate<Observation> member) {
+        return clusters.stream()
+                .filter(cluster -> cluster.stream().anyMatch(member))
+                .findFirst();
+    }
+
     /**
-     * Returns all members of the cluster. If the given addresses already cover it, they are kept and no other is contacted.
+     * Returns the whole cluster. If the given addresses already cover it, they are kept and no other is contacted.
      *
-     * @param given detected members of one profile
+     * @param given detected members of one cluster
      * @param failed given members that were not detected
      * @param grpcPort where to request the list; 0 for the members' own URLs
      */
-    List<Member> complete(List<Detection> given, List<MemberConfig> failed, Access access, int grpcPort) {
-        String profile = given.get(0).match().profile();
-        ClusterConfig cluster =
-                cluster(profile, given.stream().map(Detection::url).toList(), access, grpcPort);
-        JsonSources json = Profiles.load().profile(profile).json();
-        if (json.peers().isEmpty()
+    Cluster complete(List<Detection> given, List<MemberConfig> failed, Access access, int grpcPort) {
+        ClusterConfig cluster = cluster(given, access, grpcPort);
+        Profile profile = Profiles.load().profile(cluster.profile());
+        if (profile.json().peers().isEmpty()
                 && Profiles.load().readerFor(cluster).probes().memberList() == null) {
-            return given.stream().map(each -> new Member(null, each)).toList();
+            return new Cluster(cluster.profile(), null, grpcPort, false, unlisted(given));
         }
-        List<Observation> observed = observe(cluster, new HashMap<>());
+        List<Look> scrapes = scrape(cluster, new HashMap<>());
+        List<Observation> observed = scraper.observe(cluster, scrapes);
+        return new Cluster(
+                cluster.profile(),
+                observed.stream()
+                        .flatMap(each -> Stream.ofNullable(each.clusterName()))
+                        .findFirst()
+                        .orElse(null),
+                grpcPort,
+                DcsWarning.appliesTo(profile.catalogue()) || SetupAdvice.showStore(profile, scrapes),
+                members(cluster, given, observed, failed, access));
+    }
+
+    private static List<Member> unlisted(List<Detection> given) {
+        return given.stream().map(each -> new Member(null, each)).toList();
+    }
+
+    private List<Member> members(
+            ClusterConfig cluster,
+            List<Detection> given,
+            List<Observation> observed,
+            List<MemberConfig> failed,
+            Access access) {
+        String profile = cluster.profile();
+        int grpcPort = cluster.parameters().grpcPort();
         List<ListedMember> list = ListedMember.of(observed);
         listed.addAll(list);
         if (grpcPort != 0) {
@@ -83,13 +152,17 @@ final class MemberFinder {
             list.forEach(entry -> entry.urls().forEach(url -> grpcAddresses.add(UrlHost.memberName(grpc.on(url)))));
         }
         if (list.isEmpty()) {
-            MemberCoverage.warnings(profile, observed, failed, null).forEach(warning -> warnings.add(warning.text()));
-            if (!warnings.isEmpty()
+            Profile definition = Profiles.load().profile(profile);
+            List<ConfigWarning> missing = MemberCoverage.missing(cluster, observed, failed);
+            String subject = profile + " at " + UrlHost.memberName(given.get(0).url()) + ": ";
+            missing.forEach(warning -> warnings.add(subject + warning.text()));
+            if (!missing.isEmpty()
                     && !hasCredentials
-                    && json.plan().requests().stream().anyMatch(JsonRequest::needsCredentials)) {
+                    && observed.stream().noneMatch(MemberCoverage::isElectedExternally)
+                    && definition.json().plan().requests().stream().anyMatch(JsonRequest::needsCredentials)) {
                 warnings.add("the member list needs credentials; with --bearer-token-file, one address is enough");
             }
-            return given.stream().map(each -> new Member(null, each)).toList();
+            return unlisted(given);
         }
         List<Member> members = new ArrayList<>();
         if (list.stream().allMatch(entry -> observed.stream().anyMatch(entry::is))) {
@@ -129,8 +202,9 @@ final class MemberFinder {
                         .noneMatch(member -> ListedMember.sameOrigin(url, url(member))))
                 .toList());
         Map<URI, String> errors = new HashMap<>();
-        List<Observation> reached =
-                observe(cluster(profile, urls, access, given.parameters().grpcPort()), errors);
+        ClusterConfig advertised =
+                cluster(profile, urls, access, given.parameters().grpcPort());
+        List<Observation> reached = scraper.observe(advertised, scrape(advertised, errors));
         List<Member> members = new ArrayList<>();
         for (ListedMember entry : list) {
             Optional<URI> confirmed = find(entry, reached).or(() -> find(entry, observed));
@@ -179,7 +253,7 @@ final class MemberFinder {
                         + ", which is local to its host, leads to another member or would receive credentials without TLS";
     }
 
-    private List<Observation> observe(ClusterConfig cluster, Map<URI, String> errors) {
+    private List<Look> scrape(ClusterConfig cluster, Map<URI, String> errors) {
         List<Look> scrapes = new ArrayList<>();
         scraper.scrape(List.of(cluster), scrape -> {
             Look result = scrape.result();
@@ -190,7 +264,15 @@ final class MemberFinder {
             }
         });
         scrapes.sort(Comparator.comparing(scrape -> cluster.members().indexOf(scrape.member())));
-        return scraper.observe(cluster, scrapes);
+        return scrapes;
+    }
+
+    private static ClusterConfig cluster(List<Detection> given, Access access, int grpcPort) {
+        return cluster(
+                given.get(0).match().profile(),
+                given.stream().map(Detection::url).toList(),
+                access,
+                grpcPort);
     }
 
     private static ClusterConfig cluster(String profile, List<URI> urls, Access access, int grpcPort) {

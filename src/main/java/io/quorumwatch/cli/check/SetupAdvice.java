@@ -67,9 +67,7 @@ final class SetupAdvice {
         if (hint == null
                 || parameter == null
                 || cluster.parameters().values().containsKey(parameter)
-                || scrapes.stream()
-                        .flatMap(scrape -> scrape.page().samples().stream())
-                        .noneMatch(sample -> sample.name().equals(hint.metric()))) {
+                || !showStore(profile, scrapes)) {
             return List.of();
         }
         return List.of(new ConfigWarning(
@@ -77,6 +75,15 @@ final class SetupAdvice {
                 "store_not_named",
                 hint.text() + "; so that its outage pages once, watch it as a cluster of its own, and add parameters: {"
                         + parameter + ": NAME}"));
+    }
+
+    /** Whether the members' metrics show that they use a store that the agent could watch. */
+    static boolean showStore(Profile profile, List<Look> scrapes) {
+        SetupChecks.StoreHint hint = profile.json().setup().store();
+        return hint != null
+                && scrapes.stream()
+                        .flatMap(scrape -> scrape.page().samples().stream())
+                        .anyMatch(sample -> sample.name().equals(hint.metric()));
     }
 
     static boolean isNameMismatch(Look failed) {

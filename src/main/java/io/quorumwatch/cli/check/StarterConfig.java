@@ -1,7 +1,10 @@
 package io.quorumwatch.cli.check;
 
 import io.quorumwatch.blindspot.CheckBlindSpots;
+import io.quorumwatch.catalogue.Catalogue;
+import io.quorumwatch.catalogue.Declarations;
 import io.quorumwatch.cli.check.ProfileDetector.Detection;
+import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.Names;
 import io.quorumwatch.config.Parameters;
 import io.quorumwatch.config.ProfileFiles;
@@ -28,7 +31,7 @@ import org.yaml.snakeyaml.Yaml;
 /**
  * Writes the configuration that {@code init} prints.
  *
- * @param name the cluster name; null to use the name of the profile
+ * @param name the name of the only cluster, or the prefix of several; null for none
  */
 record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabulary vocabulary) {
 
@@ -38,6 +41,20 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
      * @param listedName its name in the cluster's member list; null without one
      */
     record Member(@Nullable String listedName, Detection detection) {}
+
+    /**
+     * A cluster to write.
+     *
+     * @param ownName the name that it gives itself; null without one
+     * @param grpcPort 0 for none
+     * @param hasStore whether it depends on a store that the agent could watch
+     */
+    record Cluster(String profile, @Nullable String ownName, int grpcPort, boolean hasStore, List<Member> members) {
+
+        Catalogue catalogue() {
+            return Profiles.load().profile(profile).catalogue();
+        }
+    }
 
     private static final String NOTIFY_EXAMPLE = """
 
@@ -76,52 +93,83 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
         return yaml(List.of(cluster(name == null ? profile : name, profile, settings(grpcPort), members)));
     }
 
-    /** A configuration with one cluster for each profile. The warnings become comments, so that they stay with the file. */
-    String render(Map<String, List<Member>> byProfile, Map<String, Integer> grpcPorts, List<String> warnings) {
-        StringBuilder header = new StringBuilder(SchemaComment.ofThisInstallation());
-        header.append("# Test this file with: quorumwatch check --live FILE\n");
-        warnings.forEach(warning -> header.append("# Warning: " + warning.replaceAll("[^ -~]|\\$", "?") + "\n"));
-        List<Map<String, Object>> clusters = new ArrayList<>();
-        byProfile.forEach((profile, members) -> {
-            ProfileTerms terms = vocabulary.profile(profile);
-            boolean listed = members.stream().anyMatch(member -> member.listedName() != null);
-            if (!listed) {
-                header.append("# Make sure that every " + profile + " member is listed.\n");
-            }
-            if (vocabulary.listsMembers(profile, true)) {
-                header.append(
-                        "# To follow " + profile + "'s membership changes, add to its cluster, with your own hosts:\n"
-                                + "#   discover: {member-list: {allow: [10.0.0.0/24, \"*.example.internal\"]}}\n");
-            }
-            if (!listed && terms.roles().size() > 1) {
-                header.append("# Check the role of each " + profile + " member: "
-                        + String.join(", ", new TreeSet<>(terms.roles())) + " (default: " + terms.defaultRole()
-                        + ").\n");
-            }
-            if (CheckBlindSpots.withoutWrites(Profiles.load().profile(profile).catalogue()) != null) {
-                header.append(
-                        "# " + profile + " can fail writes unnoticed. To test them, add to the cluster: write-check: "
-                                + writeCheck(profile) + "\n");
-                header.append(needsLogin(profile) ? LOGIN_EXAMPLE : "");
-            }
-            if (DcsWarning.appliesTo(Profiles.load().profile(profile).catalogue())) {
-                header.append("# So that restart advice checks " + profile + "'s DCS, " + DcsWarning.REMEDY + "\n");
-            }
-            if (terms.parameters().containsKey("ticket-expiry")) {
-                header.append(PARAMETERS_EXAMPLE);
-            }
-            int grpcPort = grpcPorts.getOrDefault(profile, 0);
-            Map<String, Object> settings = settings(grpcPort);
-            if (grpcPort == 0
-                    && members.stream()
-                            .noneMatch(member -> "https"
-                                    .equalsIgnoreCase(member.detection().url().getScheme()))) {
-                settings.remove("tls");
-            }
-            String clusterName = name == null ? profile : byProfile.size() == 1 ? name : name + "." + profile;
-            clusters.add(cluster(clusterName, profile, settings, members(profile, members)));
-        });
-        return header + yaml(clusters) + NOTIFY_EXAMPLE;
+    /** The configuration of these clusters. The warnings become comments, so that they stay with the file. */
+    String render(List<Cluster> clusters, List<String> warnings) {
+        StringBuilder text = new StringBuilder(SchemaComment.ofThisInstallation());
+        text.append("# Test this file with: quorumwatch check --live FILE\n");
+        warnings.forEach(warning -> text.append("# Warning: " + warning.replaceAll("[^ -~]|\\$", "?") + "\n"));
+        clusters.stream().flatMap(each -> advice(each).stream()).distinct().forEach(text::append);
+        text.append("clusters:\n");
+        Set<String> names = new HashSet<>(Set.of(ClusterConfig.AGENT));
+        for (Cluster cluster : clusters) {
+            text.append(entry(cluster, uniqueName(cluster, clusters.size(), names)));
+        }
+        return text + NOTIFY_EXAMPLE;
+    }
+
+    /** The comments about a cluster's profile. */
+    private List<String> advice(Cluster cluster) {
+        String profile = cluster.profile();
+        ProfileTerms terms = vocabulary.profile(profile);
+        List<String> comments = new ArrayList<>();
+        boolean listed = cluster.members().stream().anyMatch(member -> member.listedName() != null);
+        if (!listed) {
+            comments.add("# Make sure that every " + profile + " member is listed.\n");
+        }
+        if (vocabulary.listsMembers(profile, true)) {
+            comments.add("# To follow " + profile + "'s membership changes, add to its cluster, with your own hosts:\n"
+                    + "#   discover: {member-list: {allow: [10.0.0.0/24, \"*.example.internal\"]}}\n");
+        }
+        if (!listed && terms.roles().size() > 1) {
+            comments.add("# Check the role of each " + profile + " member: "
+                    + String.join(", ", new TreeSet<>(terms.roles())) + " (default: " + terms.defaultRole() + ").\n");
+        }
+        if (CheckBlindSpots.withoutWrites(cluster.catalogue()) != null) {
+            comments.add("# " + profile + " can fail writes unnoticed. To test them, add to the cluster: write-check: "
+                    + writeCheck(profile) + "\n" + (needsLogin(profile) ? LOGIN_EXAMPLE : ""));
+        }
+        if (DcsWarning.appliesTo(cluster.catalogue())) {
+            comments.add("# So that restart advice checks " + profile + "'s DCS, " + DcsWarning.REMEDY + "\n");
+        }
+        if (terms.parameters().containsKey("ticket-expiry")) {
+            comments.add(PARAMETERS_EXAMPLE);
+        }
+        return comments;
+    }
+
+    private String uniqueName(Cluster cluster, int clusters, Set<String> taken) {
+        String wanted = Stream.of(cluster.ownName(), cluster.profile())
+                .flatMap(Stream::ofNullable)
+                .map(own -> name == null ? own : clusters == 1 ? name : name + "." + own)
+                .filter(Names::isName)
+                .findFirst()
+                .orElse(cluster.profile());
+        String unique = wanted;
+        for (int number = 2; !taken.add(unique); number++) {
+            unique = wanted + "-" + number;
+        }
+        return unique;
+    }
+
+    /** Shared hosts do not prove which cluster is the store, and a wrong one would fold pages and refuse restarts. So it stays a comment. */
+    private String entry(Cluster cluster, String clusterName) {
+        Map<String, Object> settings = settings(cluster.grpcPort());
+        if (cluster.grpcPort() == 0
+                && cluster.members().stream()
+                        .noneMatch(member -> "https"
+                                .equalsIgnoreCase(member.detection().url().getScheme()))) {
+            settings.remove("tls");
+        }
+        String entry = yaml(List.of(cluster(
+                        clusterName, cluster.profile(), settings, members(cluster.profile(), cluster.members()))))
+                .substring("clusters:\n".length());
+        String store = Declarations.of(cluster.catalogue()).storeParameter();
+        return cluster.hasStore() && store != null
+                ? entry.replace(
+                        "\n    members:\n",
+                        "\n    # parameters: {" + store
+                                + ": NAME}  # the watched cluster that this one depends on\n    members:\n")
+                : entry;
     }
 
     /** Describes each name from a member list that the configuration cannot use. */
@@ -174,7 +222,10 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             Map<String, String> member = new LinkedHashMap<>();
             member.put(
                     "name",
-                    Stream.of(readable.get(each.listedName()), UrlHost.memberName(detection.url()))
+                    Stream.of(
+                                    readable.get(each.listedName()),
+                                    ownHostName(each, found),
+                                    UrlHost.memberName(detection.url()))
                             .filter(name -> name != null && Names.isName(name) && names.add(name))
                             .findFirst()
                             .orElse("member-" + (members.size() + 1)));
@@ -185,6 +236,15 @@ record StarterConfig(@Nullable String name, AccessOptions access, ConfigVocabula
             members.add(member);
         }
         return members;
+    }
+
+    /** The name of the member's host, if no other member shares it; null for an IP address. */
+    private static @Nullable String ownHostName(Member member, List<Member> all) {
+        String host = String.valueOf(UrlHost.host(member.detection().url()));
+        long sharing = all.stream()
+                .filter(each -> host.equals(UrlHost.host(each.detection().url())))
+                .count();
+        return sharing == 1 && !host.matches("[\\d.]+|localhost") ? host : null;
     }
 
     private static Map<String, Object> cluster(

@@ -24,6 +24,7 @@ final class Sources {
             "id",
             "address",
             "cluster",
+            "cluster-name",
             "awaited-followers",
             "confirming-followers",
             "lock-holder",

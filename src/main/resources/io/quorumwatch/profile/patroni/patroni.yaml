@@ -219,6 +219,7 @@ signals:
 identity: [{request: status, field: /patroni/name}]
 attributes:
   cluster: [{request: status, field: /database_system_identifier}]
+  cluster-name: [{request: status, field: /patroni/scope}]
   site: [{request: status, field: /site}]
   lock-holder: [{request: cluster, query: "members[?role == 'leader' || role == 'standby_leader' || role == 'promoted'].name | [0]"}]
   # From Patroni 4.1.

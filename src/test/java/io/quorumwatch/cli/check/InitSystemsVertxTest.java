@@ -17,6 +17,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,15 +39,22 @@ class InitSystemsVertxTest {
     private Path directory;
 
     private void serve(Vertx vertx, String system) throws Exception {
+        serve(vertx, system, text -> text);
+    }
+
+    /** Adds a cluster at a port of its own, with edited responses. */
+    private void serve(Vertx vertx, String system, UnaryOperator<String> edit) throws Exception {
+        int first = members.size();
         members.add(new MockApi(vertx));
-        int port = members.get(0).port();
+        int port = members.get(first).port();
         members.add(new MockApi(vertx, "127.0.0.2", port));
         members.add(new MockApi(vertx, "127.0.0.3", port));
         // Patroni lists the URL of each member's API.
-        JsonObject responses = new JsonObject(Files.readString(Path.of("src/test/resources/systems", system + ".json"))
-                .replace(":8008/", ":" + port + "/"));
-        for (int i = 0; i < members.size(); i++) {
-            MockApi member = members.get(i);
+        JsonObject responses =
+                new JsonObject(edit.apply(Files.readString(Path.of("src/test/resources/systems", system + ".json")))
+                        .replace(":8008/", ":" + port + "/"));
+        for (int i = 0; i < 3; i++) {
+            MockApi member = members.get(first + i);
             responses
                     .getJsonArray("members")
                     .getJsonObject(i)
@@ -88,6 +97,117 @@ class InitSystemsVertxTest {
                             tuple(second, members.get(1).address()),
                             tuple(third, members.get(2).address()));
         }
+    }
+
+    private List<ClusterConfig> clusters(Ended init) throws Exception {
+        return ConfigLoader.parse(init.out(), directory.resolve("agent.yaml"), TestClusters.VOCABULARY)
+                .clusters();
+    }
+
+    private static List<String> addresses(ClusterConfig cluster) {
+        return cluster.members().stream()
+                .map(each -> each.metrics().getAuthority())
+                .toList();
+    }
+
+    private String[] addresses(int from, int to) {
+        return members.subList(from, to).stream().map(MockApi::address).toArray(String[]::new);
+    }
+
+    private Ended checkVault(String parameters, int... given) throws Exception {
+        List<String> urls = IntStream.of(given)
+                .mapToObj(i -> "'" + members.get(i).address() + "'")
+                .toList();
+        Path config = Files.writeString(
+                directory.resolve("agent.yaml"),
+                "clusters: [{name: v, profile: vault, poll-every: 1m, scrape-timeout: 30s, parameters: {%s}, members: %s}]"
+                        .formatted(parameters, urls));
+        return CliHarness.ofProgram().run("check", "--live", config.toString());
+    }
+
+    /** With Consul as its storage, Vault has no Raft metrics or indexes. */
+    private static String onConsul(String responses) {
+        return responses
+                .replaceAll("vault_(raft|autopilot)_", "other_")
+                .replace("process_start_time_seconds", "vault_consul_get_count 5\\nprocess_start_time_seconds")
+                .replace("raft_applied_index", "other_index");
+    }
+
+    /** Both clusters of a row have the same member names. The edit is all that tells them apart. */
+    @ParameterizedTest
+    @CsvSource({
+        "patroni, '\"lab\"', '\"billing\"', lab, billing",
+        "patroni, a standby cluster, has the same scope and id, lab, lab-2",
+        "consul, :8300, :9300, consul, consul-2",
+        "nomad, :4647, :5647, nomad, nomad-2",
+        "zookeeper, :2888, :2889, zookeeper, zookeeper-2"
+    })
+    void oneAddressOfEachClusterGivesBoth(
+            String system, String text, String replacement, String first, String second, Vertx vertx) throws Exception {
+        serve(vertx, system);
+        serve(vertx, system, responses -> responses.replace(text, replacement));
+
+        List<ClusterConfig> clusters =
+                clusters(init(members.get(0).address(), members.get(4).address()));
+
+        assertThat(clusters).extracting(ClusterConfig::name).containsExactly(first, second);
+        assertThat(addresses(clusters.get(0))).containsExactly(addresses(0, 3));
+        assertThat(addresses(clusters.get(1))).containsExactly(addresses(3, 6));
+    }
+
+    @Test
+    void vaultClustersAreToldApartWithoutATokenAndASealedNodeIsReported(Vertx vertx) throws Exception {
+        serve(vertx, "vault");
+        serve(vertx, "vault", responses -> responses.replace("d0564d41", "00000000"));
+        members.get(5).put("/v1/sys/health", 503, "{\"sealed\": true, \"standby\": true, \"version\": \"2.0.1\"}");
+
+        Ended ended = init(addresses(0, 6));
+
+        assertThat(clusters(ended))
+                .extracting(InitSystemsVertxTest::addresses)
+                .containsExactly(List.of(addresses(0, 3)), List.of(addresses(3, 6)));
+        assertThat(ended.err()).contains(members.get(5).address() + " does not show its cluster");
+    }
+
+    @Test
+    void aStoreOnTheSameHostsIsOnlyAComment(Vertx vertx) throws Exception {
+        serve(vertx, "vault", InitSystemsVertxTest::onConsul);
+        serve(vertx, "consul");
+        serve(vertx, "patroni");
+
+        Ended ended = init(addresses(0, 7));
+
+        assertThat(clusters(ended))
+                .hasSize(3)
+                .allSatisfy(cluster -> assertThat(cluster.parameters().values()).doesNotContainKeys("dcs", "storage"));
+        assertThat(ended.out())
+                .contains(
+                        "profile: vault\n    # parameters: {storage: NAME}",
+                        "profile: consul\n    members:",
+                        "profile: patroni\n    # parameters: {dcs: NAME}");
+        Ended edited =
+                new Ended(0, ended.out().replace("    # param", "    param").replace(": NAME}", ": consul}"), "");
+        assertThat(clusters(edited).get(2).parameters().values()).containsEntry("dcs", "consul");
+    }
+
+    @Test
+    void theActiveNodeOfVaultOnConsulIsNotTakenForTheWholeCluster(Vertx vertx) throws Exception {
+        serve(vertx, "vault", InitSystemsVertxTest::onConsul);
+
+        assertThat(init(members.get(0).address()).err())
+                .contains("has only 1 member")
+                .doesNotContain("--bearer-token-file");
+        assertThat(checkVault("", 0).out()).contains("warning: v.members: the configuration has only 1 member");
+        assertThat(checkVault("committee-size: 1", 0).out()).doesNotContain("v.members");
+        assertThat(checkVault("", 0, 1, 2).out()).doesNotContain("v.members");
+    }
+
+    @Test
+    void membersThatCommitteeSizeAccountsForAreNotMissed(Vertx vertx) throws Exception {
+        serve(vertx, "vault");
+
+        assertThat(checkVault("committee-size: 3", 0).out()).doesNotContain("v.members");
+        assertThat(checkVault("committee-size: 2", 0).out()).contains("at least 2 more members");
     }
 
     /** The first member leads and counts its peers. The second only knows that it has a leader. */

@@ -81,6 +81,15 @@ class MemberListVertxTest {
     }
 
     @Test
+    void anAddressThatIsNotWrittenIsNamed(Vertx vertx) throws Exception {
+        FakeMember twin = FakeMember.start(vertx, etcd(1));
+
+        assertThat(init(url(first), url(second), url(twin)).errLines())
+                .containsExactly(
+                        "quorumwatch: note: replaced by another address of the same member: 127.0.0.1:" + twin.port());
+    }
+
+    @Test
     void aMemberThatIsDownIsWrittenAndReportedEvenIfItWasGiven() throws Exception {
         second.answers(FakeAnswer.silence().thenClose());
 
