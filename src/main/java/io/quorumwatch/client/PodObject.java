@@ -173,7 +173,13 @@ public record PodObject(JsonNode json, String port) {
                 exit.path("reason").asText().equals("OOMKilled") ? time(exit.path("finishedAt")) : null,
                 isTerminating(),
                 null,
-                lostNode());
+                lostNode(),
+                node());
+    }
+
+    private @Nullable String node() {
+        String node = json.at("/spec/nodeName").asText();
+        return node.matches("[a-z0-9][a-z0-9.-]{0,252}") ? node : null;
     }
 
     /**
@@ -181,8 +187,8 @@ public record PodObject(JsonNode json, String port) {
      * that of its containers, which a kubelet does only for a readiness gate. The garbage collector marks the pods of a deleted node.
      */
     private Pod.@Nullable LostNode lostNode() {
-        String node = json.at("/spec/nodeName").asText();
-        if (!node.matches("[a-z0-9][a-z0-9.-]{0,252}")) {
+        String node = node();
+        if (node == null) {
             return null;
         }
         if (condition("DisruptionTarget").path("reason").asText().equals("DeletionByPodGC")) {

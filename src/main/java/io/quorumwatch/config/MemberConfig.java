@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param access how to get at the page
  * @param logs where its log is
  * @param pod null unless it was discovered in Kubernetes
+ * @param host the key {@code host}; see {@link #declaredHost}
  * @hidden
  */
 public record MemberConfig(
@@ -25,20 +26,30 @@ public record MemberConfig(
         @Nullable URI metrics,
         Access access,
         @Nullable LogSource logs,
-        @Nullable Pod pod) {
+        @Nullable Pod pod,
+        @Nullable String host) {
 
-    /** Creates a member that is not a discovered pod. */
+    /** Creates a member that is not a discovered pod, and declares no host. */
     public MemberConfig(String name, String role, @Nullable URI metrics, Access access, @Nullable LogSource logs) {
-        this(name, role, metrics, access, logs, null);
+        this(name, role, metrics, access, logs, null, null);
     }
 
     public MemberConfig withPod(@Nullable Pod current) {
-        return new MemberConfig(name, role, metrics, access, logs, current);
+        return new MemberConfig(name, role, metrics, access, logs, current, host);
     }
 
-    /** Whether at most the state of the pod differs, so that the member's history still applies. */
+    public MemberConfig withHost(@Nullable String declared) {
+        return new MemberConfig(name, role, metrics, access, logs, pod, declared);
+    }
+
+    /** The key {@code host}, or else the node of its pod; null if it has neither. */
+    public @Nullable String declaredHost() {
+        return host != null || pod == null ? host : pod.host();
+    }
+
+    /** Whether at most the host and the state of the pod differ, so that the member's history still applies. */
     public boolean isSameMember(MemberConfig other) {
-        return equals(other) || withPod(other.pod).equals(other);
+        return equals(other) || withPod(other.pod).withHost(other.host).equals(other);
     }
 
     /** The address of the page in the one form that all its spellings share; null without a page. */

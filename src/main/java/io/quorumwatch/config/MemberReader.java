@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
 /** Reads the members of one cluster. */
 final class MemberReader {
 
+    private static final String HOST = "a host name or IP address without a port, such as db-1";
+
     private final @Nullable ProfileTerms terms;
     private final String path;
     private final FilePaths files;
@@ -51,6 +53,7 @@ final class MemberReader {
         Section section = setting.isScalar() ? setting.emptySection() : setting.section("{name: m1, metrics: URL}");
         Setting nameSetting = section.find("name");
         Setting role = section.find("role");
+        String host = host(section.find("host"));
         UrlSetting url = setting.isScalar() ? new UrlSetting(setting, false) : UrlSetting.find(section, "metrics");
         Setting address = url == null ? null : url.setting();
         Setting log = section.find("logs");
@@ -85,7 +88,16 @@ final class MemberReader {
                         "same URL as member " + OneLine.quoted(earlier), "a different URL for each member", null);
             }
         }
-        return new MemberConfig(name, role(role), metrics, own, logSource);
+        return new MemberConfig(name, role(role), metrics, own, logSource).withHost(host);
+    }
+
+    private static @Nullable String host(@Nullable Setting setting) {
+        String host = setting == null ? null : setting.text(HOST);
+        if (setting != null && host != null && !UrlHost.isHostName(host)) {
+            setting.refuse(HOST);
+            return null;
+        }
+        return host;
     }
 
     private static boolean hasTls(Section section) {

@@ -166,6 +166,7 @@ member:
     metrics: {is: text, description: "URL to scrape. Without a path, the profile's path is added. An embedded agent also takes eventbus:ADDRESS."}
     url-file: {is: text, description: "File that contains the URL, instead of metrics."}
     role: {is: text, description: "One of the profile's roles, such as learner."}
+    host: {is: text, description: "The machine that the member runs on, spelled alike in every cluster. Default: unknown, or a pod's node."}
     logs: {is: logs, description: "The member's log, from exactly one source."}
     <<: *client
 

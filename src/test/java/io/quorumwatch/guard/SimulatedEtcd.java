@@ -113,7 +113,8 @@ final class SimulatedEtcd {
                         URI.create("http://m" + each.name + ".invalid:2379/metrics"),
                         MemberConfig.Access.PLAIN,
                         null,
-                        pods.apply(each.name)))
+                        pods.apply(each.name),
+                        null))
                 .toList();
         ClusterConfig cluster = new ClusterConfig(
                 "kv", "etcd", interval, Duration.ofMillis(900), true, Parameters.NONE, Map.of(), members, null);

@@ -126,12 +126,12 @@ record MemberChange(
         URI url = json.has("metrics") ? URI.create(json.path("metrics").asText()) : null;
         Pod pod = json.has("pod") ? pod(json.path("pod")) : null;
         return new MemberConfig(
-                json.required("name").asText(),
-                json.required("role").asText(),
-                url,
-                MemberConfig.Access.PLAIN,
-                null,
-                pod);
+                        json.required("name").asText(),
+                        json.required("role").asText(),
+                        url,
+                        MemberConfig.Access.PLAIN,
+                        null)
+                .withPod(pod);
     }
 
     private static Pod pod(JsonNode json) {

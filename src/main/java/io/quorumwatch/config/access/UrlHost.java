@@ -39,6 +39,12 @@ public final class UrlHost {
         return url.getHost() != null ? url.getHost() : part(url, "host");
     }
 
+    /** Whether the text is a host name or an IP address, without brackets or a port. */
+    public static boolean isHostName(String text) {
+        return text.matches("\\w[\\w.-]{0,252}")
+                || (text.matches("[0-9A-Fa-f:.]+") && NetUtil.isValidIpV6Address(text));
+    }
+
     /** Returns a name or address as a URL has it. */
     public static String bracketed(String host) {
         return host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host;

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param terminating whether its deletion has begun
  * @param shutdown null unless the StatefulSets of all members are scaled to 0 or deleted
  * @param lostNode the node on which it runs or last ran, if that is not ready or was deleted; otherwise null
+ * @param node the node to which it is assigned; null if there is none
  * @hidden
  */
 public record Pod(
@@ -24,7 +25,22 @@ public record Pod(
         @Nullable Instant oomKilledAt,
         boolean terminating,
         @Nullable Shutdown shutdown,
-        @Nullable LostNode lostNode) {
+        @Nullable LostNode lostNode,
+        @Nullable String node) {
+
+    /** Creates a pod that is assigned to no node. */
+    public Pod(
+            String namespace,
+            @Nullable String uid,
+            @Nullable String address,
+            State state,
+            String detail,
+            @Nullable Instant oomKilledAt,
+            boolean terminating,
+            @Nullable Shutdown shutdown,
+            @Nullable LostNode lostNode) {
+        this(namespace, uid, address, state, detail, oomKilledAt, terminating, shutdown, lostNode, null);
+    }
 
     /** A node that was deleted, or else is not ready. The state of its pods is only the last one that it reported. */
     public record LostNode(String name, boolean deleted) {}
@@ -53,11 +69,16 @@ public record Pod(
         return address == null && state != State.UNKNOWN && state != State.RUNNING;
     }
 
-    public Pod with(@Nullable Shutdown next) {
-        return new Pod(namespace, uid, address, state, detail, oomKilledAt, terminating, next, lostNode);
+    /** Its node, or else the lost node on which it last ran; null if neither is known. */
+    public @Nullable String host() {
+        return node != null || lostNode == null ? node : lostNode.name();
     }
 
-    public Pod on(@Nullable LostNode node) {
-        return new Pod(namespace, uid, address, state, detail, oomKilledAt, terminating, shutdown, node);
+    public Pod with(@Nullable Shutdown next) {
+        return new Pod(namespace, uid, address, state, detail, oomKilledAt, terminating, next, lostNode, node);
+    }
+
+    public Pod on(@Nullable LostNode lost) {
+        return new Pod(namespace, uid, address, state, detail, oomKilledAt, terminating, shutdown, lost, node);
     }
 }

@@ -73,11 +73,12 @@ record ListedMembers(
 
     private MemberConfig named(MemberConfig member, Listed entry) {
         return new MemberConfig(
-                Names.isName(entry.name()) ? entry.name() : member.name(),
-                entry.learner() && terms.roles().contains(LEARNER) ? LEARNER : terms.defaultRole(),
-                member.metrics(),
-                member.access(),
-                member.logs());
+                        Names.isName(entry.name()) ? entry.name() : member.name(),
+                        entry.learner() && terms.roles().contains(LEARNER) ? LEARNER : terms.defaultRole(),
+                        member.metrics(),
+                        member.access(),
+                        member.logs())
+                .withHost(member.host());
     }
 
     private static boolean isNamed(MemberConfig member) {

@@ -150,7 +150,8 @@ final class PodTable implements PodSource.Table {
                         null,
                         last.terminating(),
                         null,
-                        null);
+                        null,
+                        last.node());
     }
 
     private Found member(PodObject pod, Pod status) {

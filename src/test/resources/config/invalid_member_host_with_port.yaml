@@ -1,0 +1,7 @@
+clusters:
+  - name: acme
+    profile: mosaik
+    members:
+      - name: m0
+        metrics: http://10.0.0.1:9090/metrics
+        host: db-1:2379
