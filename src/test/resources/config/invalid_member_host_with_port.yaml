@@ -1,6 +1,6 @@
 clusters:
   - name: acme
-    profile: mosaik
+    profile: etcd
     members:
       - name: m0
         metrics: http://10.0.0.1:9090/metrics
