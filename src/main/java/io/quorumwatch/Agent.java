@@ -10,6 +10,8 @@ import io.quorumwatch.custom.WatcherOptions;
 import io.quorumwatch.health.HealthSnapshot;
 import io.quorumwatch.internal.HostFutures;
 import io.quorumwatch.internal.VertxSupport;
+import io.quorumwatch.internal.WorkerPools;
+import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.internal.time.SystemClock;
 import io.quorumwatch.metrics.VertxMetrics;
 import io.quorumwatch.profile.Profiles;
@@ -20,6 +22,9 @@ import io.quorumwatch.runtime.OwnRaftMembers;
 import io.quorumwatch.watcher.registered.Registration;
 import io.quorumwatch.watcher.registered.WatcherRegistry;
 import io.quorumwatch.web.DeferredRouter;
+import io.quorumwatch.web.HealthRouter;
+import io.quorumwatch.web.ProbeSource;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -78,13 +83,18 @@ public final class Agent extends VerticleBase {
             return Future.failedFuture(new IllegalArgumentException("deploy only one instance of the agent"));
         }
         VertxSupport.check();
+        Context own = WorkerPools.agentContext(context);
+        return OnContext.run(own, () -> startOn(own));
+    }
+
+    private Future<Void> startOn(Context own) {
         if (runtime != null) {
-            return runtime.start(context);
+            return runtime.start(own);
         }
         AgentOptions given = Objects.requireNonNullElseGet(options, () -> new AgentOptions(config()));
         options = given;
-        return context.executeBlocking(() -> build(given)).compose(built -> {
-            Future<Void> started = built.start(context);
+        return own.executeBlocking(() -> build(given)).compose(built -> {
+            Future<Void> started = built.start(own);
             runtime = built;
             return started;
         });
@@ -114,7 +124,8 @@ public final class Agent extends VerticleBase {
      * notifications and a runbook entry. It stays registered across reloads.
      *
      * <p>A watcher that a verticle registers runs on that verticle's context, and becomes unknown when the verticle is undeployed. Any other
-     * runs on a worker thread, and may block.
+     * runs on a worker thread, and may block. Each instance of one deployment may register the same watcher, and the condition then fires
+     * if any of them says so. A {@link ClusterWatcher} needs no agent to register with.
      *
      * @throws IllegalArgumentException if the options are invalid, the condition's name is taken or there is no such cluster. While the
      *     agent has not loaded its configuration, what depends on that fails the deployment instead.
@@ -166,8 +177,8 @@ public final class Agent extends VerticleBase {
     }
 
     /**
-     * Stops watching a cluster that was added to the running agent or with {@link AgentOptions#addRaftGroup}, and removes its watchers.
-     * Its open incident ends as no longer monitored.
+     * Stops watching a cluster that was added to the running agent or with {@link AgentOptions#addRaftGroup}, and removes the watchers
+     * that were {@linkplain #register registered} for it. Its open incident ends as no longer monitored.
      *
      * @return completes when the cluster is not watched, also if it never was. It fails with an {@link IllegalArgumentException} for any
      *     other cluster of the configuration, which only a reload removes
@@ -214,6 +225,15 @@ public final class Agent extends VerticleBase {
      */
     public Router router() {
         return isDeployed() ? deployed().router() : DeferredRouter.create(this::isDeployed, this::router);
+    }
+
+    /**
+     * Creates a router with only the health routes, as on {@code http.health-listen}. Each body is only a status, so it needs no login.
+     * Unless the agent runs, all but {@code /livez} return 503. In a test, it follows the
+     * {@link io.quorumwatch.subscriber.FakeCluster}s of its Vert.x instance instead.
+     */
+    public Router healthRouter() {
+        return HealthRouter.forHost(() -> isDeployed() ? deployed().probes() : ProbeSource.STARTING);
     }
 
     /** Returns the {@code HOST:PORT} that the deployed agent is bound to, or {@code none} if it has no HTTP server. */

@@ -208,7 +208,7 @@ class ArchitectureTest {
                 .that()
                 .resideInAPackage("io.quorumwatch")
                 .should()
-                .haveNameMatching(".*\\.(Agent|AgentOptions|Agents|Quorumwatch|package-info)(\\$.*)?")
+                .haveNameMatching(".*\\.(Agent|AgentOptions|Agents|ClusterWatcher|Quorumwatch|package-info)(\\$.*)?")
                 .check(CLASSES);
     }
 

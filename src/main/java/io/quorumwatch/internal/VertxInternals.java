@@ -12,8 +12,10 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.dns.AddressResolverOptions;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServerRequest;
@@ -23,6 +25,7 @@ import io.vertx.core.http.impl.HttpClientConnection;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxBootstrap;
 import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.WorkerExecutorInternal;
 import io.vertx.core.internal.http.HttpServerRequestInternal;
 import io.vertx.core.internal.http.HttpServerRequestWrapper;
 import io.vertx.core.internal.http.WebSocketInternal;
@@ -100,6 +103,20 @@ public final class VertxInternals {
                 .contextBuilder()
                 .withEventLoop(eventLoop(context))
                 .build();
+    }
+
+    /** Returns a new event loop context of the same verticle, whose blocking tasks run on these workers. */
+    static Context withWorkers(Context verticle, WorkerExecutor workers) {
+        return ((ContextInternal) verticle)
+                .toBuilder()
+                        .withThreadingModel(ThreadingModel.EVENT_LOOP)
+                        .withWorkerPool(((WorkerExecutorInternal) workers).pool())
+                        .build();
+    }
+
+    /** Whether both belong to the same instance of a verticle. The context of a request or a message is a duplicate of its verticle's. */
+    public static boolean isSameInstance(Context one, Context other) {
+        return ((ContextInternal) one).unwrap().equals(((ContextInternal) other).unwrap());
     }
 
     /** Runs the handler on the context: immediately if this is its thread, which {@link Context#runOnContext} never does. */

@@ -27,6 +27,7 @@ public final class VertxSupport {
             "io.vertx.core.internal.ContextInternal",
             "io.vertx.core.internal.VertxBootstrap",
             "io.vertx.core.internal.VertxInternal",
+            "io.vertx.core.internal.WorkerExecutorInternal",
             "io.vertx.core.internal.http.HttpServerRequestInternal",
             "io.vertx.core.internal.http.HttpServerRequestWrapper",
             "io.vertx.core.internal.http.WebSocketInternal",

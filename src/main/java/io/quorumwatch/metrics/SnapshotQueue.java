@@ -2,6 +2,7 @@ package io.quorumwatch.metrics;
 
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import io.quorumwatch.internal.WorkerPools;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -45,7 +46,7 @@ final class SnapshotQueue {
         collecting = true;
         MetricsLevel level = waiting.keySet().iterator().next();
         Promise<MetricSnapshots> next = Objects.requireNonNull(waiting.remove(level));
-        context.executeBlocking(() -> registry.scrape(level::includes, null), false)
+        WorkerPools.buildResponse(context, () -> registry.scrape(level::includes, null))
                 .onComplete(result -> {
                     collecting = false;
                     next.handle(result);

@@ -18,9 +18,11 @@ import io.quorumwatch.internal.time.Timers;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.raft.RaftReplyHandler;
 import io.quorumwatch.subscriber.ClusterEndpoint;
+import io.quorumwatch.watcher.registered.DeployedWatchers;
 import io.quorumwatch.watcher.registered.WatcherRegistry;
 import io.quorumwatch.watcher.registered.WatcherScheduler;
 import io.quorumwatch.web.HealthPort;
+import io.quorumwatch.web.ProbeSource;
 import io.quorumwatch.web.RouteSet;
 import io.vertx.core.Context;
 import io.vertx.core.DeploymentOptions;
@@ -170,6 +172,7 @@ public final class AgentRuntime {
 
     private Future<Void> claimEventBus() {
         return claim.acquire(lifecycle.vertx())
+                .onSuccess(claimed -> DeployedWatchers.of(lifecycle.vertx()).attach(parts.registered))
                 .compose(claimed -> parts.raftMembers.start(lifecycle.vertx().eventBus(), parts.active.requested()));
     }
 
@@ -228,10 +231,12 @@ public final class AgentRuntime {
 
     /** Vert.x undeploys all children of a verticle that fails to start at once, so a stop in progress must finish first. */
     private Future<Void> notStarted(Throwable failure) {
-        return deployments
-                .stopped()
-                .andThen(done -> claim.release(lifecycle.vertx()))
-                .compose(done -> Future.failedFuture(failure));
+        return deployments.stopped().andThen(done -> releaseVertx()).compose(done -> Future.failedFuture(failure));
+    }
+
+    private void releaseVertx() {
+        DeployedWatchers.of(lifecycle.vertx()).detach(parts.registered);
+        claim.release(lifecycle.vertx());
     }
 
     /** Whether the start has begun. */
@@ -288,6 +293,10 @@ public final class AgentRuntime {
         return parts.http.hosted().router(lifecycle.vertx(), this::isStopping);
     }
 
+    public ProbeSource probes() {
+        return isStopping() ? ProbeSource.STOPPED : parts.http.hosted().probes();
+    }
+
     boolean isStopping() {
         return lifecycle.isStopping();
     }
@@ -318,7 +327,7 @@ public final class AgentRuntime {
                 .eventually(lifecycle::started)
                 .andThen(done -> {
                     parts.outputs.snapshot().outdate(health());
-                    claim.release(lifecycle.vertx());
+                    releaseVertx();
                     logger.atInfo().log("agent_stopped");
                 });
     }

@@ -1,6 +1,7 @@
 package io.quorumwatch.runtime;
 
 import io.quorumwatch.internal.VertxInternals;
+import io.quorumwatch.internal.WorkerPools;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -28,7 +29,7 @@ final class Deployments {
         if (stopped != null) {
             return Future.failedFuture("stopped");
         }
-        return vertx.get().deployVerticle(verticle).map(id -> {
+        return vertx.get().deployVerticle(verticle, WorkerPools.deployment()).map(id -> {
             started.push(id);
             return null;
         });

@@ -38,7 +38,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Every subscription to this name on the Vert.x instance follows the fake instead of an agent, whether it was opened before or after.
  * It gets every change, in order. The future of a change completes when all handlers have returned, and fails if one throws. A repeat
  * of the current state calls no handler, so a test can await one for the first report of a new subscription; it fails if the
- * handler threw on that report. Thread-safe.
+ * handler threw on that report.
+ *
+ * <p>An agent's {@code healthRouter()} on that instance also follows the fakes, and the agent need not be deployed. Thread-safe.
  */
 public final class FakeCluster {
 

@@ -39,6 +39,11 @@ final class OpenSubscriptions implements Shareable {
         open.remove(subscription);
     }
 
+    /** The latest state of each fake cluster. */
+    synchronized Map<String, ClusterReply> faked() {
+        return Map.copyOf(faked);
+    }
+
     /** Completes when each subscription to the reply's cluster has handled it. */
     synchronized Future<Void> fake(ClusterReply reply) {
         String cluster = reply.report().watched();

@@ -1,6 +1,7 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.HealthReport;
+import io.quorumwatch.internal.WorkerPools;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -97,7 +98,7 @@ final class AggregatePage {
         HealthReport report = present.get();
         shown = report;
         writing = true;
-        page = context.executeBlocking(() -> writer.apply(report), false);
+        page = WorkerPools.buildResponse(context, () -> writer.apply(report));
         return page.onComplete(written -> {
             writing = false;
             last = written.succeeded() ? new Written(report, written.result()) : null;

@@ -34,7 +34,7 @@ final class HealthPages {
     private boolean shuttingDown;
 
     /**
-     * @param context on which all is asked for, and whose workers write long pages
+     * @param context on which all is asked for
      */
     HealthPages(HealthSnapshot snapshot, Context context) {
         this.snapshot = snapshot;

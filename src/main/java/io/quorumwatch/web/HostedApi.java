@@ -60,6 +60,11 @@ public final class HostedApi extends VerticleBase {
         return router;
     }
 
+    /** The source of a host's health router. */
+    public ProbeSource probes() {
+        return new AgentProbes(sources, clock, false);
+    }
+
     private static boolean lacksSlash(RoutingContext request) {
         String mountPoint = request.mountPoint();
         String path = request.normalizedPath();

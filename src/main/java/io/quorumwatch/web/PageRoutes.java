@@ -1,5 +1,6 @@
 package io.quorumwatch.web;
 
+import io.quorumwatch.internal.WorkerPools;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
@@ -99,8 +100,9 @@ final class PageRoutes implements RouteSet {
 
     /** People open the page now and then, so nothing of it is kept in memory: it is read from the jar, on a worker. */
     private static void send(RoutingContext request, String place, String type) {
-        Future<Answer> file = request.vertx()
-                .executeBlocking(() -> Answer.of(200, type + "; charset=utf-8", Resource.read(place)), false);
+        Future<Answer> file = WorkerPools.buildResponse(
+                request.vertx().getOrCreateContext(),
+                () -> Answer.of(200, type + "; charset=utf-8", Resource.read(place)));
         Answer.whenThere(file, request);
     }
 }

@@ -7,7 +7,7 @@ import io.vertx.ext.web.Router;
 final class ProbeRoutes implements RouteSet {
 
     /** That this is answered at all is what it says. As it stands: what writes JSON is loaded later, and this is asked for first. */
-    private static final Answer ALIVE = Answer.json(200, Buffer.buffer("{\"status\":\"alive\"}"));
+    static final Answer ALIVE = Answer.json(200, Buffer.buffer("{\"status\":\"alive\"}"));
 
     private static final Answer NEEDS_RESTART = Answer.json(503, Buffer.buffer("{\"status\":\"needs_restart\"}"));
 

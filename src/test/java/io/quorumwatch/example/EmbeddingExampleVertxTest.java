@@ -187,6 +187,7 @@ class EmbeddingExampleVertxTest {
             strings = {
                 "src/docs/guide/java.md",
                 "src/docs/reference/embedding.md",
+                "src/docs/reference/own-watchers.md",
                 "src/docs/guide/java-raft.md",
                 "src/docs/reference/event-bus.md",
                 "src/docs/reference/raft.md",
@@ -201,6 +202,9 @@ class EmbeddingExampleVertxTest {
                 + Files.readString(Path.of("src/it/host/src/main/java/example/JraftAdapter.java"))
                 + Files.readString(Path.of("src/it/host/src/main/java/example/RaftAdapter.java"))
                 + sourceOf(OrderIntake.class)
+                + sourceOf(BacklogWatcher.class)
+                + sourceOf(BacklogWatcherTest.class)
+                + Files.readString(Path.of("src/test/java/io/quorumwatch/HealthRouterVertxTest.java"))
                 + sourceOf(ReadinessServer.class)
                 + Files.readString(Path.of("src/test/java/io/quorumwatch/subscriber/StubbedAgentVertxTest.java"))
                 + sourceOf(OrderIntakeVertxTest.class)

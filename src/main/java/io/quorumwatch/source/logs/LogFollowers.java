@@ -3,6 +3,7 @@ package io.quorumwatch.source.logs;
 import io.quorumwatch.bus.LogEvent;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
+import io.quorumwatch.internal.WorkerPools;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Deadlines;
 import io.quorumwatch.internal.time.OnContext;
@@ -161,7 +162,7 @@ public final class LogFollowers extends VerticleBase {
                     reading -> new MemberLog.Outlet(reading::reader, publisher, cursors, tally),
                     new FollowerKinds(vertx, Objects.requireNonNull(files), clock, settings.journalProgram()),
                     clock);
-            return vertx.deployVerticle(logs)
+            return vertx.deployVerticle(logs, WorkerPools.deployment())
                     .onSuccess(id -> deployed.put(cluster.name(), new Deployed(cluster, logs, id)))
                     .mapEmpty();
         }

@@ -2,6 +2,7 @@ package io.quorumwatch.source.scrape;
 
 import io.quorumwatch.bus.MemberReading;
 import io.quorumwatch.config.ClusterConfig;
+import io.quorumwatch.internal.WorkerPools;
 import io.quorumwatch.internal.disk.StateDirectory;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
@@ -162,7 +163,7 @@ public final class MemberScraper extends VerticleBase {
                     state,
                     settings,
                     new ScrapeSchedule(Timers.of(vertx), clock, observer::backlog, queue::isPacing, handshakes));
-            return vertx.deployVerticle(scraper)
+            return vertx.deployVerticle(scraper, WorkerPools.deployment())
                     .onSuccess(id -> deployed.put(cluster.name(), new Deployed(cluster, scraper, id)))
                     .mapEmpty();
         } catch (RuntimeException fault) {

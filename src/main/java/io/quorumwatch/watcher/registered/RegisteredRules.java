@@ -18,8 +18,9 @@ public record RegisteredRules(WatcherRegistry registry) implements ConcernRule {
     @Override
     public void evaluate(Instant now, ClusterView view, Findings findings) {
         for (ConditionSpec condition : view.plan().catalogue().registered()) {
-            Registration registration = registry.get(view.plan().watched(), condition.key());
-            Result result = registration == null ? Result.NONE : registration.result();
+            Result result = Result.ofInstances(registry.instances(view.plan().watched(), condition.key()).stream()
+                    .map(Registration::result)
+                    .toList());
             if (result.unknown() == null) {
                 findings.reportSeen(result.holds(), condition, null, now, result::evidence);
             } else {

@@ -1,6 +1,7 @@
 package io.quorumwatch.watcher.registered;
 
 import io.quorumwatch.bus.UnknownReason;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,17 @@ record Result(boolean holds, @Nullable UnknownReason unknown, Map<String, Object
         return holds == null
                 ? new Result(false, UnknownReason.UNDETERMINED, evidence)
                 : new Result(holds, null, evidence);
+    }
+
+    /** The result of a watcher's instances: it holds if any says so, and is unknown unless all others deny it. */
+    static Result ofInstances(List<Result> results) {
+        return results.stream()
+                .filter(Result::holds)
+                .findFirst()
+                .or(() ->
+                        results.stream().filter(each -> each.unknown() != null).findFirst())
+                .or(() -> results.stream().findFirst())
+                .orElse(NONE);
     }
 
     static Result failed(String error) {

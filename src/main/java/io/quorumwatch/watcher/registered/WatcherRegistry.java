@@ -2,6 +2,7 @@ package io.quorumwatch.watcher.registered;
 
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.CatalogueEntry;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +21,7 @@ public final class WatcherRegistry {
 
     private static final Logger logger = LoggerFactory.getLogger(WatcherRegistry.class);
 
-    private final Map<String, SortedMap<String, Registration>> clusters = new ConcurrentHashMap<>();
+    private final Map<String, SortedMap<String, List<Registration>>> clusters = new ConcurrentHashMap<>();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
     /** The catalogue of each configured cluster's profile; null until the configuration is known. */
@@ -40,73 +41,97 @@ public final class WatcherRegistry {
         for (Registration registration : all()) {
             String problem = problem(registration, configured);
             if (problem != null && first) {
-                throw invalid(registration, problem);
+                throw new IllegalArgumentException("watcher '" + registration.key() + "': " + problem);
             } else if (problem != null) {
-                logger.atWarn()
-                        .addKeyValue("cluster_id", registration.cluster())
-                        .addKeyValue("condition", registration.key())
-                        .addKeyValue("error", problem)
-                        .log("watcher_idle");
+                logIdle(registration, problem);
             }
         }
         profiles = new HashMap<>(configured);
     }
 
     /**
-     * Adds a watcher, or replaces one whose verticle was undeployed.
+     * Adds a watcher or another instance of it, or replaces one whose verticle was undeployed.
      *
      * @throws IllegalArgumentException if the cluster is not configured, or the condition's name is taken
      */
     public synchronized void add(Registration registration) {
-        Registration previous = get(registration.cluster(), registration.key());
-        String problem = profiles == null ? null : problem(registration, profiles);
-        if (previous != null && !previous.isUndeployed()) {
-            problem = "it is already registered for " + registration.cluster();
+        String problem = conflict(registration);
+        if (problem == null && profiles != null) {
+            problem = problem(registration, profiles);
         }
         if (problem != null) {
-            registration.release();
-            throw invalid(registration, problem);
+            throw registration.reject(problem);
         }
+        put(registration);
+    }
+
+    /** Adds a watcher that was deployed before the agent. Its mistakes are logged, because they must not stop the agent. */
+    synchronized void adopt(Registration registration) {
+        String conflict = conflict(registration);
+        if (conflict != null) {
+            registration.release();
+            logIdle(registration, conflict);
+            return;
+        }
+        String problem = profiles == null ? null : problem(registration, profiles);
+        if (problem != null) {
+            logIdle(registration, problem);
+        }
+        put(registration);
+    }
+
+    private @Nullable String conflict(Registration registration) {
+        return registration.conflictWith(instances(registration.cluster(), registration.key()));
+    }
+
+    private void put(Registration registration) {
+        List<Registration> instances = new ArrayList<>(instances(registration.cluster(), registration.key()));
+        instances.removeIf(Registration::isUndeployed);
+        instances.add(registration);
         registration.onUndeploy(this::changed);
         clusters.computeIfAbsent(registration.cluster(), name -> new ConcurrentSkipListMap<>())
-                .put(registration.key(), registration);
+                .put(registration.key(), List.copyOf(instances));
         changed();
     }
 
-    /** Removes a watcher, if it is registered. */
+    /** Removes every instance of a watcher, if it is registered. */
     public synchronized void remove(String cluster, String condition) {
-        Registration removed = of(cluster).remove(condition);
+        List<Registration> removed = of(cluster).remove(condition);
         if (removed != null) {
             clusters.computeIfPresent(cluster, (name, rest) -> rest.isEmpty() ? null : rest);
-            removed.release();
+            removed.forEach(Registration::release);
             changed();
         }
     }
 
-    /** Removes the watchers of a cluster. */
+    /** Removes the watchers of a cluster, except those that wait for it to be added again. */
     public synchronized void removeAll(String cluster) {
-        List.copyOf(of(cluster).keySet()).forEach(condition -> remove(cluster, condition));
+        for (String condition : List.copyOf(of(cluster).keySet())) {
+            if (instances(cluster, condition).stream().noneMatch(Registration::awaitsCluster)) {
+                remove(cluster, condition);
+            }
+        }
     }
 
     /** The conditions that are registered for the cluster, ordered by name. */
     public List<CatalogueEntry> conditions(String cluster) {
         return of(cluster).values().stream()
-                .map(registration -> registration.declaration().entry())
+                .map(instances -> instances.get(0).declaration().entry())
                 .toList();
     }
 
-    @Nullable
-    Registration get(String cluster, String condition) {
-        return of(cluster).get(condition);
+    List<Registration> instances(String cluster, String condition) {
+        return of(cluster).getOrDefault(condition, List.of());
     }
 
     List<Registration> all() {
         return clusters.values().stream()
-                .flatMap(registrations -> registrations.values().stream())
+                .flatMap(conditions -> conditions.values().stream())
+                .flatMap(List::stream)
                 .toList();
     }
 
-    private SortedMap<String, Registration> of(String cluster) {
+    private SortedMap<String, List<Registration>> of(String cluster) {
         return clusters.getOrDefault(cluster, new TreeMap<>());
     }
 
@@ -125,7 +150,11 @@ public final class WatcherRegistry {
                 : null;
     }
 
-    private static IllegalArgumentException invalid(Registration registration, String problem) {
-        return new IllegalArgumentException("watcher '" + registration.key() + "': " + problem);
+    private static void logIdle(Registration registration, String problem) {
+        logger.atWarn()
+                .addKeyValue("cluster_id", registration.cluster())
+                .addKeyValue("condition", registration.key())
+                .addKeyValue("error", problem)
+                .log("watcher_idle");
     }
 }
