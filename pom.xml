@@ -44,6 +44,7 @@
     <logback.version>1.6.8</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <corretto-crypto.version>2.5.0</corretto-crypto.version>
+    <spring-security.version>6.5.9</spring-security.version>
     <bcrypt.version>0.10.2</bcrypt.version>
     <commonmark.version>0.33.0</commonmark.version>
     <hazelcast.version>5.7.0</hazelcast.version>
@@ -246,10 +247,17 @@
       <version>${picocli.version}</version>
       <optional>true</optional>
     </dependency>
+    <!-- For bcrypt alone. It needs nothing else of Spring, and is not signed, which would break a host's shaded jar. -->
     <dependency>
-      <groupId>at.favre.lib</groupId>
-      <artifactId>bcrypt</artifactId>
-      <version>${bcrypt.version}</version>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-crypto</artifactId>
+      <version>${spring-security.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.commonmark</groupId>
@@ -327,6 +335,13 @@
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Tests hash their passwords with another implementation than the one that verifies them. -->
+    <dependency>
+      <groupId>at.favre.lib</groupId>
+      <artifactId>bcrypt</artifactId>
+      <version>${bcrypt.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Only for the linter, which also compiles src/it/host. -->
@@ -654,6 +669,12 @@
                   <includes>
                     <include>META-INF/maven/**</include>
                     <include>com/joemelsha/crypto/hash/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>org.springframework.security:spring-security-crypto</artifact>
+                  <includes>
+                    <include>org/springframework/security/crypto/bcrypt/BCrypt.class</include>
                   </includes>
                 </filter>
                 <filter>

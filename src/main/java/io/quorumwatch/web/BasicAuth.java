@@ -1,6 +1,5 @@
 package io.quorumwatch.web;
 
-import at.favre.lib.crypto.bcrypt.BCrypt;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +9,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.crypto.bcrypt.BCrypt;
 
 /**
  * Basic authentication against bcrypt hashes. A hash takes tens of milliseconds of a processor on purpose, so it is computed away from
@@ -104,7 +104,7 @@ final class BasicAuth {
     private static boolean verify(String password, String hash) {
         byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
         // bcrypt reads no more than 72 bytes; whoever sends more is not who the hash was made for.
-        return bytes.length <= 72 && BCrypt.verifyer().verify(bytes, hash.getBytes(StandardCharsets.UTF_8)).verified;
+        return bytes.length <= 72 && BCrypt.checkpw(bytes, hash);
     }
 
     /** User and password; null when the header is not of that kind. */
