@@ -8,6 +8,7 @@ import io.quorumwatch.bus.RoundFigures;
 import io.quorumwatch.bus.Signals;
 import io.quorumwatch.bus.Verdict;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.RestartPolicy;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.catalogue.runbook.MemberUrl;
 import io.quorumwatch.health.ClusterSnapshot;
@@ -42,6 +43,7 @@ final class ClusterJson {
         Map<String, Object> terms = new TreeMap<>();
         TERMS.forEach(term -> terms.put(term, plan.catalogue().term(term)));
         json.put("terms", terms);
+        json.put("needs_handover", !RestartPolicy.of(plan.catalogue()).needsDcs().isEmpty());
         Map<String, Object> links = new TreeMap<>();
         Map<String, Object> lag = new TreeMap<>();
         List<Object> members = new ArrayList<>();

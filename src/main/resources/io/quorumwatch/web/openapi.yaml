@@ -1463,6 +1463,7 @@ components:
             type: object
             properties: {member: {type: string}, kind: {type: string, enum: [connect, read, write]}, seconds: {type: number}}
         terms: {type: object, additionalProperties: {type: string}, description: The system's own names for terms such as leader.}
+        needs_handover: {type: boolean, description: "Whether stopping its leader causes a failover through a DCS, so that a restart should move it first."}
     Member:
       type: object
       required: [name, role, state, up, signals]
