@@ -6,11 +6,14 @@ import io.quorumwatch.cli.console.ExitCode;
 import io.quorumwatch.config.Urls;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Commands as picocli wants them: below one top command, with our way of complaining. */
@@ -20,6 +23,9 @@ final class CommandTree {
     private static final Map<String, String> EQUIVALENTS = Map.of(
             "validate", "to validate a configuration, run quorumwatch check FILE",
             "reload", "to reload the configuration, send SIGHUP to the agent, or run systemctl reload quorumwatch");
+
+    /** The commands whose exit code 0 tells a script that it may stop a server. */
+    private static final Set<String> APPROVING = Set.of("safe-to-restart", "roll");
 
     private CommandTree() {}
 
@@ -33,7 +39,23 @@ final class CommandTree {
         top.setExpandAtFiles(false);
         top.setParameterExceptionHandler((mistake, arguments) -> misunderstood(console, mistake));
         top.setExecutionExceptionHandler((failure, command, result) -> new Complaints(console).report(failure));
+        top.setExecutionStrategy(CommandTree::execute);
         return top;
+    }
+
+    /** In {@code psql}, {@code -h} names the host. Here it would print the help and exit with 0. */
+    private static int execute(ParseResult parsed) {
+        ParseResult command = parsed.subcommand();
+        if (command != null
+                && APPROVING.contains(command.commandSpec().name())
+                && parsed.originalArgs().size() > 2
+                && Stream.of(parsed, command)
+                        .anyMatch(each -> each.isUsageHelpRequested() || each.isVersionHelpRequested())) {
+            throw new ParameterException(
+                    command.commandSpec().commandLine(),
+                    "-h, --help, -V and --version cannot be combined with other arguments");
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     private static int misunderstood(Console console, ParameterException mistake) {

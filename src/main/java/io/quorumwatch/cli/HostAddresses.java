@@ -11,20 +11,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /** Decides whether two names stand for the same machine, as seen from the machine that runs the command. Blocks. */
 final class HostAddresses {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_LOOKUPS = 16;
 
     private final Map<String, List<InetAddress>> resolved = new HashMap<>();
 
-    /**
-     * Whether the server runs on the host. This machine has several addresses, and a server may use any of them.
-     *
-     * @throws CommandFailure if a name does not resolve
-     */
+    /** Whether the server runs on the host. This machine has several addresses, and a server may use any of them. False unless both resolve. */
     boolean isOn(String server, String host) {
         List<InetAddress> ofHost = resolve(host);
         List<InetAddress> ofServer = resolve(server);
@@ -36,20 +35,39 @@ final class HostAddresses {
         return isThisMachine(ofHost, !literal) && isThisMachine(ofServer, !literal);
     }
 
-    /** Throws {@link CommandFailure} unless the name resolves. */
-    void requireResolvable(String name) {
-        var unused = resolve(name);
+    /** The addresses of a name, without the scope of an IPv6 address; empty if it does not resolve. */
+    List<String> of(String name) {
+        return resolve(name).stream().map(NetUtil::toAddressString).toList();
     }
 
     boolean isLoopback(String name) {
-        return resolve(name).stream().allMatch(InetAddress::isLoopbackAddress);
+        return !resolve(name).isEmpty() && resolve(name).stream().allMatch(InetAddress::isLoopbackAddress);
     }
 
-    /** Whether the name stands for whichever machine uses it. A host's own name does not, although Debian resolves it to loopback there. */
-    boolean isLocalEverywhere(String name) {
-        boolean reserved = name.matches("(?i)(ip6-)?localhost.*|.*\\.localhost|[\\d.]+|.*:.*");
-        return reserved
-                && resolve(name).stream().allMatch(each -> each.isLoopbackAddress() || each.isAnyLocalAddress());
+    /** Resolves the names side by side, within one timeout. */
+    void resolveAll(List<String> names) {
+        List<String> unknown = names.stream()
+                .distinct()
+                .filter(name -> !resolved.containsKey(name))
+                .toList();
+        if (unknown.isEmpty()) {
+            return;
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(Math.min(unknown.size(), MAX_LOOKUPS), task -> {
+            Thread thread = new Thread(task, "quorumwatch-lookup");
+            thread.setDaemon(true);
+            return thread;
+        });
+        try {
+            Map<String, CompletableFuture<List<InetAddress>>> lookups = new HashMap<>();
+            unknown.forEach(name -> lookups.put(
+                    name,
+                    CompletableFuture.supplyAsync(() -> lookUp(name), threads)
+                            .completeOnTimeout(List.of(), TIMEOUT.toSeconds(), TimeUnit.SECONDS)));
+            lookups.forEach((name, lookup) -> resolved.put(name, lookup.join()));
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     private static boolean isThisMachine(List<InetAddress> addresses, boolean anyLoopback) {
@@ -67,16 +85,8 @@ final class HostAddresses {
     }
 
     private List<InetAddress> resolve(String name) {
-        List<InetAddress> addresses = resolved.computeIfAbsent(
-                name,
-                absent -> CompletableFuture.supplyAsync(() -> lookUp(name))
-                        .completeOnTimeout(List.of(), TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                        .join());
-        if (addresses.isEmpty()) {
-            throw CommandFailure.failed(
-                    "the name " + name + " does not resolve here, so the host's members are unknown");
-        }
-        return addresses;
+        resolveAll(List.of(name));
+        return resolved.getOrDefault(name, List.of());
     }
 
     private static List<InetAddress> lookUp(String name) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.cli.console.ExitCode;
+import io.quorumwatch.restart.AdviceLine;
 import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,7 @@ record RestartRequests(AgentAddress agent, WriteToken token, String holder) {
     }
 
     /** Returns who has reserved this member according to its advice, or null. */
-    static @Nullable String holderOf(Member member, @Nullable JsonNode advice) {
+    private static @Nullable String holderOf(Member member, @Nullable JsonNode advice) {
         return advice != null && advice.at("/reservation/member").asText().equals(member.name())
                 ? advice.at("/reservation/holder").asText()
                 : null;
@@ -115,12 +116,13 @@ record RestartRequests(AgentAddress agent, WriteToken token, String holder) {
         if (reply.status() != (safe ? statusIfSafe : 200) || !body.path("safe").isBoolean()) {
             return new Outcome(NO_ADVICE, "the response has no restart advice (HTTP " + reply.status() + ")", null);
         }
-        String reason = body.path("reason").asText();
-        boolean election = safe && body.path("leads").asBoolean() && !reason.equals("already-failing");
         String reservedBy = safe ? holderOf(member, body) : null;
-        String text = member.name() + (safe ? " is safe" : " is NOT safe") + " to restart (" + reason + "). "
-                + body.path("message").asText()
-                + (election ? " It is the leader, so writes pause for an election." : "")
+        String text = AdviceLine.of(
+                        member.name(),
+                        safe,
+                        body.path("reason").asText(),
+                        body.path("message").asText(),
+                        body.path("leads").asBoolean())
                 + (reservedBy == null
                         ? ""
                         : " Reserved by " + reservedBy + " until "

@@ -30,7 +30,7 @@ import picocli.CommandLine.Parameters;
             "0:The restart is safe, and reserved if --reserve is given",
             "1:The restart is not safe, or another holder has the reservation to release",
             "2:Invalid arguments or token, unknown cluster or member, or a host without a watched member",
-            "3:The agent is unreachable, gave no advice or could not reserve, or a member's host is unknown"
+            "3:The agent is unreachable, gave no advice or could not reserve, or does not know a cluster's members"
         })
 final class SafeToRestartCommand implements Callable<Integer> {
 
@@ -54,8 +54,14 @@ final class SafeToRestartCommand implements Callable<Integer> {
                     "Ask for every watched member on this host instead. Repeat it for a host with several names or addresses")
     private List<String> hosts = new ArrayList<>();
 
+    @Option(
+            names = "--clusters",
+            split = ",",
+            paramLabel = "CLUSTER",
+            description = "With --host: the clusters that run there. Others count only if a member is found there")
+    private List<String> clusters = new ArrayList<>();
+
     private boolean memberResolved;
-    private boolean waitIsFutile;
 
     @Option(
             names = "--wait",
@@ -67,8 +73,8 @@ final class SafeToRestartCommand implements Callable<Integer> {
             names = "--reserve",
             paramLabel = "DURATION",
             description =
-                    "If it is safe, refuse other restarts in the cluster until this member has restarted and serves, for at"
-                            + " most this long, for example 5m. Needs the write token")
+                    "If it is safe, refuse other restarts in the cluster until this member has restarted and serves, or"
+                            + " until this host is released, for at most this long, for example 5m. Needs a token")
     private @Nullable String reserve;
 
     @Option(
@@ -85,9 +91,7 @@ final class SafeToRestartCommand implements Callable<Integer> {
     @Option(names = "--force", description = "With --release: end the reservation of any holder")
     private boolean force;
 
-    @Option(
-            names = "--release",
-            description = "End the --holder's reservation instead of checking. Needs the write token")
+    @Option(names = "--release", description = "End the --holder's reservation instead of checking. Needs a token")
     private boolean release;
 
     @Mixin
@@ -119,6 +123,9 @@ final class SafeToRestartCommand implements Callable<Integer> {
                 : (!cluster.isEmpty() || hosts.stream().anyMatch(String::isBlank))) {
             throw CommandFailure.usage("give either CLUSTER and MEMBER, or --host HOST");
         }
+        if (hosts.isEmpty() && !clusters.isEmpty()) {
+            throw CommandFailure.usage("--clusters needs --host");
+        }
         if (release && (reserve != null || !limit.isZero())) {
             throw CommandFailure.usage("--release cannot be combined with --reserve or --wait");
         }
@@ -131,7 +138,7 @@ final class SafeToRestartCommand implements Callable<Integer> {
         while (true) {
             Outcome outcome = Outcome.of(() -> hosts.isEmpty() ? askForMember(requests) : askForHost(requests));
             Duration left = limit.minusNanos(System.nanoTime() - startNanos);
-            if (outcome.isOk() || waitIsFutile || left.isNegative()) {
+            if (outcome.isOk() || HostClient.isFutile(outcome) || left.isNegative()) {
                 return report(outcome);
             }
             if (!outcome.text().equals(reported)) {
@@ -161,15 +168,9 @@ final class SafeToRestartCommand implements Callable<Integer> {
     }
 
     private Outcome askForHost(RestartRequests requests) {
-        HostMembers.Found found = HostMembers.find(agent, hosts);
-        HostRestart host = new HostRestart(hosts.get(0), found.members(), found.otherClusters(), requests);
+        HostClient host = new HostClient(requests, hosts, clusters);
         if (release) {
             return host.release(force);
-        }
-        Outcome conflict = host.conflict();
-        if (conflict != null) {
-            waitIsFutile = true;
-            return conflict;
         }
         return reserve == null ? host.check() : host.reserve(reserve, silence);
     }

@@ -14,8 +14,9 @@ final class WriteToken {
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "File with the token in the agent's http.write-token-file; default: the environment variable "
-                    + VARIABLE)
+            description =
+                    "File with the token in the agent's http.write-token-file, or for a reservation http.reserve-token-file; default: the environment variable "
+                            + VARIABLE)
     private @Nullable Path file;
 
     boolean given() {

@@ -157,6 +157,7 @@ public record AgentConfig(
      * @param writeTokenFile the file with the bearer token for API writes; null if writes are disabled
      * @param healthListen the address of the port for probes; null if it is off
      * @param acknowledgeUsers the users of {@code webConfigFile} who may acknowledge without the token
+     * @param reserveTokenFile the file with a token that can only reserve restarts and release them by holder; null if there is none
      * @hidden
      */
     public record HttpSettings(
@@ -167,11 +168,12 @@ public record AgentConfig(
             @Nullable URI externalUrl,
             @Nullable Path writeTokenFile,
             @Nullable ListenAddress healthListen,
-            List<String> acknowledgeUsers) {
+            List<String> acknowledgeUsers,
+            @Nullable Path reserveTokenFile) {
 
         /** No HTTP server ({@code listen: none}). */
         public static final HttpSettings DISABLED =
-                new HttpSettings("127.0.0.1", 0, null, false, null, null, null, List.of());
+                new HttpSettings("127.0.0.1", 0, null, false, null, null, null, List.of(), null);
 
         public HttpSettings {
             acknowledgeUsers = List.copyOf(acknowledgeUsers);
@@ -180,17 +182,41 @@ public record AgentConfig(
         /** Returns the settings of an enabled server on another address. */
         public HttpSettings withListen(String newHost, int newPort) {
             return new HttpSettings(
-                    newHost, newPort, webConfigFile, true, externalUrl, writeTokenFile, healthListen, acknowledgeUsers);
+                    newHost,
+                    newPort,
+                    webConfigFile,
+                    true,
+                    externalUrl,
+                    writeTokenFile,
+                    healthListen,
+                    acknowledgeUsers,
+                    reserveTokenFile);
         }
 
         public HttpSettings withExternalUrl(@Nullable URI url) {
             return new HttpSettings(
-                    host, port, webConfigFile, enabled, url, writeTokenFile, healthListen, acknowledgeUsers);
+                    host,
+                    port,
+                    webConfigFile,
+                    enabled,
+                    url,
+                    writeTokenFile,
+                    healthListen,
+                    acknowledgeUsers,
+                    reserveTokenFile);
         }
 
         public HttpSettings withWriteTokenFile(@Nullable Path file) {
             return new HttpSettings(
-                    host, port, webConfigFile, enabled, externalUrl, file, healthListen, acknowledgeUsers);
+                    host,
+                    port,
+                    webConfigFile,
+                    enabled,
+                    externalUrl,
+                    file,
+                    healthListen,
+                    acknowledgeUsers,
+                    reserveTokenFile);
         }
 
         /** Whether the port for probes is this one. Vert.x would not fail, but distribute its connections over both servers. */

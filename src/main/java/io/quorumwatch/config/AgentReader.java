@@ -96,6 +96,7 @@ final class AgentReader {
         Path webConfig = files.possiblyEmpty(section.find("web-config-file"));
         URI externalUrl = HttpAddress.readBase(section.find("external-url"));
         Path writeToken = files.secret(section.find("write-token-file"));
+        Path reserveToken = files.secret(section.find("reserve-token-file"));
         List<String> acknowledgeUsers = acknowledgeUsers(section);
         section.close();
         boolean enabled = listen == null || !listen.characters().equals("none");
@@ -110,7 +111,8 @@ final class AgentReader {
                 externalUrl,
                 writeToken,
                 listen(healthListen),
-                acknowledgeUsers);
+                acknowledgeUsers,
+                reserveToken);
     }
 
     private static List<String> acknowledgeUsers(Section http) {

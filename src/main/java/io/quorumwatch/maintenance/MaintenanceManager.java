@@ -2,6 +2,7 @@ package io.quorumwatch.maintenance;
 
 import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.AgentConfig;
+import io.quorumwatch.config.AgentConfig.HttpSettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.MemberConfig;
 import io.quorumwatch.config.Urls;
@@ -51,10 +52,7 @@ public final class MaintenanceManager extends VerticleBase {
     /** A persisted window, and the number of other agents that have not confirmed it. */
     public record Added(Window window, int unconfirmedAgents) {}
 
-    private record Settings(
-            List<Window> windows,
-            Map<String, Set<String>> members,
-            @Nullable Path tokenFile) {}
+    private record Settings(List<Window> windows, Map<String, Set<String>> members, HttpSettings http) {}
 
     private final ClockSteps steps = new ClockSteps();
     private final WindowStore store;
@@ -62,7 +60,7 @@ public final class MaintenanceManager extends VerticleBase {
     private final @Nullable FleetTransport transport;
     private final Function<MaintenanceSchedule, Future<Void>> listener;
     private final AgentClock clock;
-    private volatile Settings settings = new Settings(List.of(), Map.of(), null);
+    private volatile Settings settings = new Settings(List.of(), Map.of(), HttpSettings.DISABLED);
     private volatile MaintenanceSchedule schedule = new MaintenanceSchedule(List.of(), Map.of(), List.of());
     private volatile List<ClusterConfig> fleetClusters = List.of();
     private @Nullable WindowReplicator replicator;
@@ -134,7 +132,7 @@ public final class MaintenanceManager extends VerticleBase {
             reservations.observe(config.clusters());
             reservations.configure(
                     addresses, config.fleet() == null ? 0 : config.fleet().size());
-            settings = new Settings(windows, Map.copyOf(members), config.http().writeTokenFile());
+            settings = new Settings(windows, Map.copyOf(members), config.http());
             return apply();
         });
     }
@@ -167,7 +165,12 @@ public final class MaintenanceManager extends VerticleBase {
 
     /** The file with the token that authorizes changes; null if they are disabled. */
     public @Nullable Path tokenFile() {
-        return settings.tokenFile();
+        return settings.http().writeTokenFile();
+    }
+
+    /** The file with the token that authorizes only reservations; null if there is none. */
+    public @Nullable Path reserveTokenFile() {
+        return settings.http().reserveTokenFile();
     }
 
     /**

@@ -1,7 +1,10 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.alerting.Maintenance;
+import io.quorumwatch.internal.time.Instants;
 import io.quorumwatch.restart.Reservation;
+import io.quorumwatch.state.ClusterState;
+import io.quorumwatch.state.member.Serving;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -12,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Derives a maintenance window from each reservation that asks for silence. Pure. */
 final class PlannedRestarts {
@@ -22,11 +26,17 @@ final class PlannedRestarts {
     /** Another agent may end the reservation before this one has seen the member return. */
     static final Duration LAG = Duration.ofSeconds(10);
 
+    /** A host's reservation outlasts its members' return, so a forgotten release would otherwise hide a dead member for up to a day. */
+    static final Duration MAX_ABSENCE = Duration.ofMinutes(15);
+
     private final Map<Window, Instant> endedAt = new HashMap<>();
     private List<Window> held = List.of();
     private final PodReplacements replacements;
 
-    PlannedRestarts(PodReplacements replacements) {
+    private final Function<String, @Nullable ClusterState> states;
+
+    PlannedRestarts(PodReplacements replacements, Function<String, @Nullable ClusterState> states) {
+        this.states = states;
         this.replacements = replacements;
     }
 
@@ -41,11 +51,11 @@ final class PlannedRestarts {
         List<Window> windows = new ArrayList<>();
         for (Window each : held) {
             Reservation reservation = read.apply(each);
-            windows.add(window(each, reservation, reservation.until(), "planned restart"));
+            windows.add(window(each, reservation, limit(reservation, reservation.until(), now), "planned restart"));
         }
         Map.copyOf(endedAt).forEach((each, at) -> {
             Reservation ended = read.apply(each);
-            Instant until = at.plus(fulfilled.test(ended) ? SETTLING : LAG);
+            Instant until = limit(ended, at.plus(fulfilled.test(ended) ? SETTLING : LAG), now);
             if (now.isBefore(until) && replacements.isAsPlanned(ended, now)) {
                 windows.add(window(each, ended, until, "after a planned restart"));
             } else {
@@ -56,6 +66,20 @@ final class PlannedRestarts {
         Map<Maintenance, Window> distinct = new LinkedHashMap<>();
         windows.forEach(each -> distinct.putIfAbsent(each.scope(), each));
         return List.copyOf(distinct.values());
+    }
+
+    /** Ends the silence of a host's member once its present absence has lasted too long. */
+    private Instant limit(Reservation reservation, Instant until, Instant now) {
+        ClusterState state = reservation.host() == null ? null : states.apply(reservation.cluster());
+        if (state == null || state.member(reservation.member()) == null) {
+            return until;
+        }
+        Serving serving = state.serving(reservation.member(), now);
+        return serving.serves() || serving.since() == null
+                ? until
+                : Instants.earlier(
+                        until,
+                        Instants.later(serving.since(), reservation.from()).plus(MAX_ABSENCE));
     }
 
     private static Window window(Window stored, Reservation of, Instant until, String reason) {

@@ -8,6 +8,7 @@ import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.ClockSteps;
 import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.maintenance.MaintenanceException.Kind;
+import io.quorumwatch.restart.HostClaim;
 import io.quorumwatch.restart.Reservation;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.channel.Approval;
@@ -18,7 +19,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,6 +72,7 @@ public final class Reservations {
     private final ClockSteps steps;
     private final PodReplacements replacements;
     private final PlannedRestarts planned;
+    private final HostReservations hosts = new HostReservations(this);
     private final AtomicInteger largestFleet = new AtomicInteger();
     private volatile int configuredSize;
     private volatile Map<String, Set<String>> addresses = Map.of();
@@ -90,7 +94,7 @@ public final class Reservations {
         this.clock = clock;
         this.steps = steps;
         replacements = new PodReplacements(states);
-        planned = new PlannedRestarts(replacements);
+        planned = new PlannedRestarts(replacements, states);
     }
 
     Future<?> start(Context owner) {
@@ -125,7 +129,7 @@ public final class Reservations {
     /** The reservations that have not been ended, as the rules see them. A pod's removal counts only once it has begun. */
     List<Approval> approvals() {
         return recent().filter(each -> !replacements.isUnused(each))
-                .map(each -> new Approval(each.cluster(), each.member(), each.from(), each.until()))
+                .map(each -> new Approval(each.cluster(), each.member(), each.from(), each.until(), each.holdsHost()))
                 .toList();
     }
 
@@ -149,41 +153,102 @@ public final class Reservations {
         return longest(now, reservation -> reservation.cluster().equals(cluster));
     }
 
+    /** The reservations of all clusters that have neither ended nor expired. May be called from any thread. */
+    public List<Reservation> active(Instant now) {
+        return active(now, reservation -> true).toList();
+    }
+
+    public HostReservations hosts() {
+        return hosts;
+    }
+
     /**
      * Returns the claim once it is granted, or else the reservation that excludes it. Fails with a {@link MaintenanceException} if neither
      * is known. May be called from any thread.
      */
     public Future<Reservation> reserve(Reservation claim, boolean silence) {
-        Set<String> some = addresses.getOrDefault(claim.cluster(), Set.of()).stream()
-                .limit(MAX_ADDRESSES)
-                .collect(Collectors.toSet());
-        Window window = Window.of(claim, silence, some);
-        return OnContext.run(
-                Objects.requireNonNull(context),
-                () -> updates.run(() -> persist(window, claim))
-                        .compose(rival -> rival.isPresent() ? Future.succeededFuture(rival) : confirm(claim))
-                        .compose(
-                                rival -> rival.isPresent() ? withdraw(window).map(rival.get()) : granted(claim),
-                                failure -> withdraw(window).compose(withdrawn -> Future.failedFuture(failure))));
+        return claim(Map.of(window(claim, silence), claim))
+                .map(rivals -> rivals.stream()
+                        .max(Comparator.comparing(Reservation::until))
+                        .orElse(claim));
     }
 
-    /** Ends the member's reservations, if they are the holder's or that is null. Can be repeated, and called from any thread. */
+    /**
+     * Ends the member's reservations: any if the holder is null, or else the holder's that are no part of a host's. Can be repeated, and
+     * called from any thread.
+     */
     public Future<Released> release(String cluster, String member, @Nullable String holder) {
         Predicate<Reservation> ofMember =
                 each -> each.cluster().equals(cluster) && each.member().equals(member);
-        Predicate<Reservation> own = each -> holder == null || each.holder().equals(holder);
+        Predicate<Reservation> own = each -> holder == null || (each.holder().equals(holder) && each.host() == null);
         return OnContext.run(
-                Objects.requireNonNull(context),
+                context(),
                 () -> end("released", ofMember.and(own)).compose(any -> {
                     Optional<Reservation> other = longest(clock.wall(), ofMember.and(own.negate()));
                     if (!any && other.isPresent()) {
-                        throw new MaintenanceException(
-                                Kind.CONFLICT,
-                                "the reservation is held by " + other.get().holder(),
-                                "release it with that --holder, or with --force");
+                        throw heldBy(other.get());
                     }
                     return push().map(unconfirmed -> new Released(any, unconfirmed));
                 }));
+    }
+
+    static MaintenanceException heldBy(Reservation other) {
+        HostClaim host = other.host();
+        return new MaintenanceException(
+                Kind.CONFLICT,
+                "the reservation is held by " + other.holder() + (host == null ? "" : " for the host " + host.name()),
+                "release " + (host == null ? "it" : "the host") + " with that --holder, or with --force");
+    }
+
+    Window window(Reservation claim, boolean silence) {
+        Set<String> some = addresses.getOrDefault(claim.cluster(), Set.of()).stream()
+                .limit(MAX_ADDRESSES)
+                .collect(Collectors.toSet());
+        return Window.of(claim, silence, some);
+    }
+
+    /** Grants all claims with one write and one confirmation, or none. Returns the reservations that exclude any of them. */
+    Future<List<Reservation>> claim(Map<Window, Reservation> claims) {
+        return OnContext.run(
+                context(),
+                () -> updates.run(() -> persist(claims))
+                        .compose(rivals -> rivals.isEmpty() ? confirm(claims.values()) : Future.succeededFuture(rivals))
+                        .compose(
+                                rivals -> rivals.isEmpty()
+                                        ? granted(claims.values())
+                                        : withdraw(claims.keySet()).map(rivals),
+                                failure ->
+                                        withdraw(claims.keySet()).compose(withdrawn -> Future.failedFuture(failure))));
+    }
+
+    /** The stored windows of the reservations that have not expired. */
+    Map<Window, Reservation> stored(Predicate<Reservation> filter) {
+        Map<Window, Reservation> found = new LinkedHashMap<>();
+        for (Window window : store.set().windows().values()) {
+            Reservation reservation = read(window);
+            if (clock.wall().isBefore(reservation.until()) && filter.test(reservation)) {
+                found.put(window, reservation);
+            }
+        }
+        return found;
+    }
+
+    /** Ends some windows and adds others in one write, and returns the number of other agents that have not confirmed that. */
+    Future<Integer> replace(Map<Window, Reservation> ended, Collection<Window> added, String reason) {
+        Callable<Boolean> change = () -> {
+            added.forEach(times::claim);
+            ended.values().forEach(each -> logEnd(each, reason));
+            return merge(WindowSet.of(added, ended.keySet()));
+        };
+        return OnContext.run(context(), () -> updates.run(change).compose(stored -> push()));
+    }
+
+    Context context() {
+        return Objects.requireNonNull(context);
+    }
+
+    Instant now() {
+        return clock.wall();
     }
 
     /** The cluster's reservations that are held, or that expired within the last hour. May be called from any thread. */
@@ -202,18 +267,15 @@ public final class Reservations {
                     change = change.end(window).add(window.expiredAfter(Duration.between(unused.from(), at)));
                 }
             }
-            log(unused).addKeyValue("reason", "unused").log("restart_reservation_ended");
+            logEnd(unused, "unused");
             return merge(change);
         };
-        return OnContext.run(
-                Objects.requireNonNull(context), () -> updates.run(shorten).compose(stored -> push()));
+        return OnContext.run(context(), () -> updates.run(shorten).compose(stored -> push()));
     }
 
     /** Ends the reservation of a member that has gone for good. May be called from any thread. */
     public Future<?> complete(Reservation removed) {
-        return OnContext.run(
-                Objects.requireNonNull(context),
-                () -> end("removed", removed::equals).compose(any -> push()));
+        return OnContext.run(context(), () -> end("removed", removed::equals).compose(any -> push()));
     }
 
     /** Ends fulfilled reservations, drops expired ones, and retries failed writes. */
@@ -222,27 +284,41 @@ public final class Reservations {
             replicator.announce();
         }
         boolean idle = store.set().size() == 0 && store.problems().isEmpty();
-        return idle ? Future.succeededFuture() : end("restarted", each -> isFulfilled(each, clock.wall()));
+        if (idle) {
+            return Future.succeededFuture();
+        }
+        // An agent that does not watch a cluster cannot see that its reservation is fulfilled.
+        return end("restarted", each -> isFulfilled(each, clock.wall()))
+                .compose(any -> any ? push() : Future.succeededFuture(0));
     }
 
-    private Optional<Reservation> persist(Window window, Reservation claim) {
-        Optional<Reservation> rival = longest(clock.wall(), claim::excludes);
-        if (rival.isPresent()) {
-            return rival;
+    private List<Reservation> persist(Map<Window, Reservation> claims) {
+        List<Reservation> rivals = rivals(claims.values());
+        if (!rivals.isEmpty()) {
+            return rivals;
         }
         if (!store.isDurable()) {
             throw new MaintenanceException(
                     Kind.CONFLICT, "the agent cannot persist reservations", "set agent.journal-directory");
         }
         requireMajority();
-        if (store.set().size() >= WindowStore.MAX_ENTRIES) {
+        if (store.set().size() + claims.size() > WindowStore.MAX_ENTRIES) {
             throw notReserved("there are too many recent reservations", "retry later");
         }
-        times.claim(window);
-        if (!merge(WindowSet.EMPTY.add(window))) {
+        claims.keySet().forEach(times::claim);
+        if (!merge(WindowSet.of(claims.keySet(), List.of()))) {
             throw notReserved(String.join("; ", store.problems()), "check agent.journal-directory and retry");
         }
-        return Optional.empty();
+        return List.of();
+    }
+
+    private List<Reservation> rivals(Collection<Reservation> claims) {
+        Map<String, List<Reservation>> byCluster = claims.stream().collect(Collectors.groupingBy(Reservation::cluster));
+        return active(
+                        clock.wall(),
+                        other -> byCluster.getOrDefault(other.cluster(), List.of()).stream()
+                                .anyMatch(claim -> claim.excludes(other)))
+                .toList();
     }
 
     /** Whether other agents can have granted a reservation that this one does not know. May be called from any thread. */
@@ -276,9 +352,9 @@ public final class Reservations {
     }
 
     /** Every live agent must confirm, because any of them may be the next to give advice. */
-    private Future<Optional<Reservation>> confirm(Reservation claim) {
+    private Future<List<Reservation>> confirm(Collection<Reservation> claims) {
         if (replicator == null) {
-            return Future.succeededFuture(Optional.empty());
+            return Future.succeededFuture(List.of());
         }
         return replicator
                 .send()
@@ -286,8 +362,8 @@ public final class Reservations {
                     for (Buffer response : sent.responses()) {
                         boolean unused = merge(WindowCodec.decode(response).set());
                     }
-                    Optional<Reservation> rival = longest(clock.wall(), claim::excludes);
-                    if (rival.isEmpty()
+                    List<Reservation> rivals = rivals(claims);
+                    if (rivals.isEmpty()
                             && (!sent.failed().isEmpty() || (sent.responses().size() + 1) * 2 <= fleetSize())) {
                         throw notReserved(
                                 (sent.failed().isEmpty()
@@ -296,21 +372,21 @@ public final class Reservations {
                                         + " did not confirm it",
                                 "retry; an agent of a release without reservations must be upgraded first");
                     }
-                    return rival;
+                    return rivals;
                 }));
     }
 
-    private Future<Reservation> granted(Reservation claim) {
-        log(claim).log("restart_reserved");
-        return Future.succeededFuture(claim);
+    private static Future<List<Reservation>> granted(Collection<Reservation> claims) {
+        claims.forEach(claim -> log(claim).log("restart_reserved"));
+        return Future.succeededFuture(List.of());
     }
 
     /** A claim that cannot be withdrawn blocks restarts until it expires, which is the safe side. */
-    private Future<?> withdraw(Window window) {
-        if (!store.set().windows().containsKey(window.id())) {
+    private Future<?> withdraw(Collection<Window> windows) {
+        if (windows.stream().noneMatch(window -> store.set().windows().containsKey(window.id()))) {
             return Future.succeededFuture();
         }
-        return updates.run(() -> merge(WindowSet.EMPTY.end(window)))
+        return updates.run(() -> merge(WindowSet.of(List.of(), windows)))
                 .onSuccess(withdrawn -> push().onComplete(sent -> {}))
                 .otherwiseEmpty();
     }
@@ -318,16 +394,10 @@ public final class Reservations {
     /** Returns whether there were any. A write that fails is reported as a problem and retried. */
     private Future<Boolean> end(String reason, Predicate<Reservation> filter) {
         return updates.run(() -> {
-            WindowSet ended = WindowSet.EMPTY;
-            for (Window window : store.set().windows().values()) {
-                Reservation reservation = read(window);
-                if (clock.wall().isBefore(reservation.until()) && filter.test(reservation)) {
-                    ended = ended.end(window);
-                    log(reservation).addKeyValue("reason", reason).log("restart_reservation_ended");
-                }
-            }
-            boolean unused = merge(ended);
-            return ended.size() > 0;
+            Map<Window, Reservation> ended = stored(filter);
+            ended.values().forEach(each -> logEnd(each, reason));
+            boolean unused = merge(WindowSet.of(List.of(), ended.keySet()));
+            return !ended.isEmpty();
         });
     }
 
@@ -374,14 +444,21 @@ public final class Reservations {
     }
 
     private Optional<Reservation> longest(Instant now, Predicate<Reservation> filter) {
+        return active(now, filter).max(Comparator.comparing(Reservation::until));
+    }
+
+    private Stream<Reservation> active(Instant now, Predicate<Reservation> filter) {
         return recent().filter(reservation -> now.isBefore(reservation.until()))
-                .filter(reservation -> filter.test(reservation) && !isFulfilled(reservation, now))
-                .max(Comparator.comparing(Reservation::until));
+                .filter(reservation -> filter.test(reservation) && !isFulfilled(reservation, now));
     }
 
     private boolean isFulfilled(Reservation reservation, Instant now) {
         ClusterState state = states.apply(reservation.cluster());
         return state != null && reservation.isFulfilled(state, now);
+    }
+
+    private static void logEnd(Reservation reservation, String reason) {
+        log(reservation).addKeyValue("reason", reason).log("restart_reservation_ended");
     }
 
     private static LoggingEventBuilder log(Reservation reservation) {
@@ -392,7 +469,7 @@ public final class Reservations {
                 .addKeyValue("until", reservation.until());
     }
 
-    private static MaintenanceException notReserved(String why, String remedy) {
+    static MaintenanceException notReserved(String why, String remedy) {
         return new MaintenanceException(Kind.UNAVAILABLE, "the restart was not reserved: " + why, remedy);
     }
 }

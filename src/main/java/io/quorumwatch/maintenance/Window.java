@@ -1,6 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.config.alerting.Maintenance;
+import io.quorumwatch.restart.HostClaim;
 import io.quorumwatch.restart.Reservation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -49,16 +50,17 @@ public record Window(
     }
 
     static Window of(Reservation reservation, boolean silence, Set<String> addresses) {
+        HostClaim host = reservation.host();
         Maintenance scope = new Maintenance(
                 Set.of(reservation.cluster()),
                 Set.of(reservation.member()),
                 reservation.from(),
                 reservation.until(),
                 false,
-                null,
+                host == null ? null : StoredHostClaim.reason(host),
                 silence);
-        return new Window(
-                randomId(), scope, reservation.holder(), reservation.processStart(), addresses, reservation.approval());
+        Double start = host == null ? reservation.processStart() : Double.valueOf(StoredHostClaim.processStart(host));
+        return new Window(randomId(), scope, reservation.holder(), start, addresses, reservation.approval());
     }
 
     /** A record that this reservation ended unused after that long. Every agent derives the same one. */
@@ -72,6 +74,7 @@ public record Window(
     Reservation toReservation(Map<String, Set<String>> clusters, Duration shift) {
         String stored = String.join(",", scope.clusters());
         Predicate<String> same = name -> !Collections.disjoint(addresses, clusters.getOrDefault(name, Set.of()));
+        HostClaim host = StoredHostClaim.read(scope.reason(), shift);
         return new Reservation(
                 same.test(stored)
                         ? stored
@@ -84,8 +87,14 @@ public record Window(
                 String.valueOf(author),
                 scope.from() == null ? Instant.MIN : scope.from().plus(shift),
                 scope.until().plus(shift),
-                processStart,
-                approval);
+                host == null ? processStart : null,
+                approval,
+                host);
+    }
+
+    /** Another reservation with the silence and the addresses of this one. */
+    Window successor(Reservation next) {
+        return of(next, scope.restart(), addresses);
     }
 
     private static String randomId() {

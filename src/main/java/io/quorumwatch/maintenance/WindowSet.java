@@ -3,6 +3,7 @@ package io.quorumwatch.maintenance;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * The windows added through the API, as a two-phase set: merging is commutative and idempotent, and a tombstone always wins.
@@ -29,6 +31,14 @@ record WindowSet(Map<String, Window> windows, Map<String, Instant> tombstones) {
         live.keySet().removeAll(tombstones.keySet());
         windows = Collections.unmodifiableMap(live);
         tombstones = Collections.unmodifiableMap(new TreeMap<>(tombstones));
+    }
+
+    static WindowSet of(Collection<Window> added, Collection<Window> ended) {
+        return new WindowSet(
+                added.stream().collect(Collectors.toMap(Window::id, window -> window)),
+                ended.stream()
+                        .collect(Collectors.toMap(
+                                Window::id, window -> window.scope().until())));
     }
 
     WindowSet add(Window window) {

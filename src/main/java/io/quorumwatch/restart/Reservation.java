@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param holder a name that the caller chose
  * @param processStart the member's start time when the reservation was made, in seconds by its own clock; null if it exports none
  * @param approval null unless the Kubernetes guard made it; agents up to 0.3.0 neither set nor forward it
+ * @param host null unless it is part of a host's reservation
  */
 public record Reservation(
         String cluster,
@@ -28,7 +30,8 @@ public record Reservation(
         Instant from,
         Instant until,
         @Nullable Double processStart,
-        @Nullable PodApproval approval) {
+        @Nullable PodApproval approval,
+        @Nullable HostClaim host) {
 
     /**
      * The guard's permission to remove one pod. Something else may still refuse the removal.
@@ -62,12 +65,48 @@ public record Reservation(
         }
     }
 
+    /** No member's name contains a space. */
+    private static final String UNPLACED = "any member on ";
+
     /** A process's start time is computed from the host's boot time, which can shift by a second. */
     private static final double START_TIME_JITTER_SECONDS = 1.5;
 
     public Reservation(
             String cluster, String member, String holder, Instant from, Instant until, @Nullable Double processStart) {
         this(cluster, member, holder, from, until, processStart, null);
+    }
+
+    public Reservation(
+            String cluster,
+            String member,
+            String holder,
+            Instant from,
+            Instant until,
+            @Nullable Double processStart,
+            @Nullable PodApproval approval) {
+        this(cluster, member, holder, from, until, processStart, approval, null);
+    }
+
+    /** One cluster's part of a host's reservation. The member is null if it is unknown which one runs there, if any. */
+    public static Reservation onHost(
+            HostClaim host, String cluster, @Nullable String member, String holder, Instant from, Instant until) {
+        return new Reservation(
+                cluster, member == null ? UNPLACED + host.name() : member, holder, from, until, null, null, host);
+    }
+
+    /** Whether it stands for any member of a cluster that may have one on the reserved host. */
+    public boolean isUnplaced() {
+        return member.startsWith(UNPLACED);
+    }
+
+    /** Whether it is part of a host's reservation that has not been released. */
+    public boolean holdsHost() {
+        return host != null && host.releasedAt() == null;
+    }
+
+    /** This part of a host's reservation, with another state or end. */
+    public Reservation with(HostClaim claim, Instant end) {
+        return new Reservation(cluster, member, holder, from, end, null, null, claim);
     }
 
     /** A reservation of a member as it runs in this state. */
@@ -78,13 +117,36 @@ public record Reservation(
                 state.plan().watched(), member, holder, from, until, Double.isFinite(start) ? start : null);
     }
 
+    /** Whether it overrules advice with this reason for a member of its cluster. Starting one that is down takes nothing from the holder. */
+    public boolean blocks(String other, String reason) {
+        return !member.equals(other) && !reason.equals(RestartAdvice.Reason.ALREADY_DOWN.word());
+    }
+
     /** Whether both cannot be held at once. The same holder may reserve the same member again. */
     public boolean excludes(Reservation other) {
         return cluster.equals(other.cluster) && !(member.equals(other.member) && holder.equals(other.holder));
     }
 
-    /** Whether the member has restarted since the reservation was made, and serves, under its name or as a new pod. */
+    /** Whether it has served its purpose, so that it ends before it expires. */
     public boolean isFulfilled(ClusterState state, Instant now) {
+        if (host == null) {
+            return hasRestarted(state, now);
+        }
+        return host.releasedAt() != null && servesSince(host.releasedAt(), state, now);
+    }
+
+    /** Without a member to wait for, a scrape of every member is enough, because restart advice then counts those that are absent. */
+    private boolean servesSince(Instant releasedAt, ClusterState state, Instant now) {
+        Predicate<ObservedMember> scraped =
+                each -> each.latest() != null && each.latest().askedAt().isAfter(releasedAt);
+        ObservedMember observed = state.member(member);
+        return observed == null
+                ? !state.members().isEmpty() && state.members().stream().allMatch(scraped)
+                : scraped.test(observed) && observed.up() && isBack(state, observed, now);
+    }
+
+    /** Whether the member has restarted since the reservation was made, and serves, under its name or as a new pod. */
+    private boolean hasRestarted(ClusterState state, Instant now) {
         ObservedMember observed = state.member(member);
         if (observed == null) {
             return hasSuccessor(state, now);
@@ -121,6 +183,13 @@ public record Reservation(
 
     /** Says why it blocks another restart. */
     public String describe() {
+        if (host != null) {
+            return holdsHost()
+                    ? holder + " has reserved the host " + host.name() + " until " + until
+                            + ", or until it is released."
+                    : holder + " has released the host " + host.name() + ", but " + member
+                            + " stays reserved until it serves, at most until " + until + ".";
+        }
         return holder + " has reserved the restart of " + member + " until " + until
                 + ", or until it has restarted and serves.";
     }
@@ -148,6 +217,11 @@ public record Reservation(
 
     /** The reservation under its JSON field names. */
     public Map<String, Object> fields() {
-        return new TreeMap<>(Map.of("member", member, "holder", holder, "until", until.toString()));
+        Map<String, Object> fields =
+                new TreeMap<>(Map.of("member", member, "holder", holder, "until", until.toString()));
+        if (host != null) {
+            fields.put("host", host.name());
+        }
+        return fields;
     }
 }

@@ -49,6 +49,10 @@ public record RestartAdvice(
         @Nullable String nextStep,
         boolean endsByItself) {
 
+    /** The warning of an agent that may have missed a reservation. */
+    public static final String UNKNOWN_RESERVATIONS =
+            "This agent lacks a majority of its fleet, so it cannot tell whether another restart is reserved.";
+
     /** Why a restart is safe or unsafe. */
     public enum Reason implements Word {
         NOT_LOOKED_YET(false),
@@ -204,11 +208,16 @@ public record RestartAdvice(
 
     /** This advice from an agent that may have missed a reservation. The start of a member takes nothing from its holder. */
     public RestartAdvice withUnknownReservations() {
+        return withWarning(UNKNOWN_RESERVATIONS);
+    }
+
+    /** Adds a warning to the approval of a member that may be running. */
+    public RestartAdvice withWarning(String warning) {
         if (!safe || reason == Reason.ALREADY_DOWN) {
             return this;
         }
         List<String> all = new ArrayList<>(warnings);
-        all.add("This agent lacks a majority of its fleet, so it cannot tell whether another restart is reserved.");
+        all.add(warning);
         return new RestartAdvice(
                 safe,
                 reason,

@@ -9,6 +9,7 @@ import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.UnknownReason;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.fleet.FleetView;
 import io.quorumwatch.health.Aggregate;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,9 +51,7 @@ final class ClusterDirectory {
 
     /** Whether the agent does not know its clusters yet. */
     private boolean isStarting() {
-        return (!sources.clusters().declared()
-                        || (fleet != null && fleet.view().get().joining()))
-                && names().isEmpty();
+        return isIncomplete() && names().isEmpty();
     }
 
     /** The response for a cluster that is not {@linkplain #contains listed}. */
@@ -68,6 +68,44 @@ final class ClusterDirectory {
             return local.state().plan();
         }
         return fleet == null ? null : fleet.plans().get().get(name);
+    }
+
+    /** Whether the list of clusters may still grow, because the agent is starting or has not joined its fleet. */
+    boolean isIncomplete() {
+        return !sources.clusters().declared()
+                || (fleet != null && fleet.view().get().joining());
+    }
+
+    /** Null if no agent has reported the cluster's members, and this agent's configuration does not list them all. */
+    @Nullable
+    ClusterLayout layout(String name) {
+        ClusterSnapshot local = sources.clusters().cluster(name);
+        if (local != null) {
+            return ClusterLayout.of(local);
+        }
+        JsonObject summary = Objects.requireNonNullElseGet(replicatedSummary(name), JsonObject::new);
+        if (summary.containsKey(ClusterLayout.FIELD)) {
+            return ClusterLayout.fromJson(name, summary.getJsonObject(ClusterLayout.FIELD))
+                    .seenFromElsewhere();
+        }
+        WatchPlan plan = plan(name);
+        return plan == null || plan.cluster().discover() != null
+                ? null
+                : ClusterLayout.of(
+                                plan,
+                                summary.getInteger("votes", 0) <= plan.members().size())
+                        .seenFromElsewhere();
+    }
+
+    /** The cluster that this one cannot serve without; null if it names none. */
+    @Nullable
+    String store(String name) {
+        WatchPlan plan = plan(name);
+        if (plan != null) {
+            return Stores.of(plan);
+        }
+        ClusterLayout layout = layout(name);
+        return layout == null ? null : layout.store();
     }
 
     /** A member's {@link Serving#toJson()} from the agent whose health is shown; null if there is no such member. */
@@ -235,6 +273,7 @@ final class ClusterDirectory {
         json.mergeIn(DeliveryJson.waiting(sources, name, now));
         json.remove(ClusterSummary.BLIND_SPOTS);
         json.remove(ClusterSummary.WRONG_DATA);
+        json.remove(ClusterLayout.FIELD);
         SummaryTimeline.removeFrom(json);
         return json.getMap();
     }

@@ -13,6 +13,7 @@ final class ClusterRoutes implements RouteSet {
     private final ClusterDirectory directory;
     private final Function<ClusterRequest, Future<Answer>> details;
     private final ReservationRoutes reservations;
+    private final HostRoutes hosts;
     private final AgentClock clock;
 
     ClusterRoutes(Vertx vertx, WebSources sources, AgentClock clock) {
@@ -20,6 +21,7 @@ final class ClusterRoutes implements RouteSet {
         directory = new ClusterDirectory(sources);
         details = owner(vertx, sources, clock);
         reservations = new ReservationRoutes(sources, details, clock);
+        hosts = new HostRoutes(vertx, sources, clock);
     }
 
     /** Routes a request to an agent that watches the cluster. */
@@ -41,6 +43,7 @@ final class ClusterRoutes implements RouteSet {
             }
         }
         reservations.mount(router);
+        hosts.mount(router);
     }
 
     static Answer unknownCluster() {

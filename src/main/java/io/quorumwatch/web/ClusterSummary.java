@@ -46,6 +46,7 @@ public final class ClusterSummary {
                         wrongData.isEmpty()
                                 ? new JsonObject()
                                 : JsonObject.of(WRONG_DATA, new JsonArray(List.copyOf(wrongData))))
+                .put(ClusterLayout.FIELD, ClusterLayout.of(cluster).toJson())
                 .mergeIn(SummaryTimeline.encode(cluster.state().timeline()))
                 .put(
                         BLIND_SPOTS,

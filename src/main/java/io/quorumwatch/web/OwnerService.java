@@ -24,6 +24,8 @@ public final class OwnerService extends VerticleBase {
         transport.respond(
                 ClusterRequest.TOPIC,
                 (sender, request) -> local.get(ClusterRequest.decode(request)).map(ClusterRequest::encodeResponse));
+        AdviceBatches batches = new AdviceBatches(vertx, sources, clock);
+        transport.respond(AdviceBatches.TOPIC, (sender, request) -> batches.serve(request));
         transport.respond(BridgeFeeds.TOPIC, new BridgeFeeds(vertx, clock)::poll);
         return Future.succeededFuture();
     }

@@ -39,8 +39,8 @@ final class ReservationRoutes implements RouteSet {
     @Override
     public void mount(Router router) {
         String path = ClusterRequest.Part.RESERVATION.path;
-        writes.post(router, path, this::reserve);
-        writes.delete(router, path, this::release);
+        writes.postReservation(router, path, this::reserve);
+        writes.deleteReservation(router, path, this::release);
     }
 
     private Future<Answer> reserve(RoutingContext request, JsonObject body) {

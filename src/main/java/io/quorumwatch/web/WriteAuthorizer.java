@@ -6,6 +6,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,9 @@ final class WriteAuthorizer {
     /** Carries the token where a login occupies {@code Authorization}. */
     private static final String TOKEN_HEADER = "X-Quorumwatch-Token";
 
+    private static final String WRITE_KEY = "http.write-token-file";
+    private static final String RESERVE_KEY = "http.reserve-token-file";
+
     private static final String SEND_TOKEN =
             "send the token in http.write-token-file as " + TOKEN_HEADER + ": TOKEN or Authorization: Bearer TOKEN";
 
@@ -24,7 +28,7 @@ final class WriteAuthorizer {
     sealed interface Decision {}
 
     /** The {@code user} is the verified login, if there is one. Without the token, it is what authorizes the write. */
-    record Granted(@Nullable String user, boolean byToken) implements Decision {}
+    record Granted(@Nullable String user, boolean byToken, boolean onlyReserves) implements Decision {}
 
     /** An error response. */
     record Refused(int status, String error, String remedy) implements Decision {}
@@ -37,6 +41,29 @@ final class WriteAuthorizer {
             return refuse(403, "writes are disabled on this agent", "set http.write-token-file and reload it");
         }
         return isOwnOrigin(request) ? checkToken(request, tokenFile, Login.NONE) : refuseOrigin();
+    }
+
+    /** For a reservation, which the token in {@code http.reserve-token-file} authorizes too. */
+    static Future<Decision> byEitherToken(
+            RoutingContext request, @Nullable Path tokenFile, @Nullable Path reserveTokenFile) {
+        if (reserveTokenFile == null) {
+            return byToken(request, tokenFile);
+        }
+        if (!isOwnOrigin(request)) {
+            return refuseOrigin();
+        }
+        Supplier<Future<Decision>> byReserveToken =
+                () -> checkToken(request, reserveTokenFile, RESERVE_KEY, new Granted(null, true, true));
+        if (tokenFile == null) {
+            return byReserveToken.get();
+        }
+        // Either file may be the one that cannot be read, and that is not the caller's mistake.
+        return checkToken(request, tokenFile, Login.NONE)
+                .compose(first -> first instanceof Refused refused
+                        ? byReserveToken
+                                .get()
+                                .map(second -> second instanceof Refused && refused.status() == 503 ? first : second)
+                        : Future.succeededFuture(first));
     }
 
     /** For an acknowledgement. A token that is sent must be valid, even with a login. */
@@ -54,7 +81,7 @@ final class WriteAuthorizer {
 
     private static Future<Decision> checkLogin(RoutingContext request, @Nullable Path tokenFile, Login login) {
         if (login.mayAcknowledge(request)) {
-            return Future.succeededFuture(new Granted(login.user(), false));
+            return Future.succeededFuture(new Granted(login.user(), false, false));
         }
         if (login.busy()) {
             return refuse(503, "too many concurrent logins", "try again in a second");
@@ -75,6 +102,10 @@ final class WriteAuthorizer {
     }
 
     private static Future<Decision> checkToken(RoutingContext request, Path tokenFile, Login login) {
+        return checkToken(request, tokenFile, WRITE_KEY, new Granted(login.user(), true, false));
+    }
+
+    private static Future<Decision> checkToken(RoutingContext request, Path tokenFile, String key, Granted grant) {
         String token = token(request.request());
         if (token == null) {
             return refuse(401, "write token required", SEND_TOKEN);
@@ -82,14 +113,14 @@ final class WriteAuthorizer {
         String header = request.request().headers().contains(TOKEN_HEADER) ? TOKEN_HEADER : "Authorization";
         return BearerToken.matches(request.vertx(), token, tokenFile)
                 .<Decision>map(matches -> matches
-                        ? new Granted(login.user(), true)
+                        ? grant
                         : new Refused(
                                 hasLogin(request.request()) ? 403 : 401,
                                 "invalid token in the " + header + " header",
-                                "use the token in the agent's http.write-token-file"))
+                                "use the token in the agent's " + key))
                 .otherwise(new Refused(
                         503,
-                        "http.write-token-file cannot be read, is empty or has several lines",
+                        key + " cannot be read, is empty or has several lines",
                         "put the token on its only line, and make it readable for the agent"));
     }
 

@@ -30,7 +30,8 @@ import java.util.regex.Pattern;
 record WriteRequests(
         MaintenanceManager manager, AgentClock clock, Duration timeout, String exampleBody, String afterTimeout) {
 
-    private static final String RESERVATION = "/api/v1/clusters/[^/]+/reservations/[^/]+";
+    private static final String RESERVATION =
+            "/api/v1/clusters/[^/]+/reservations/[^/]+|/api/v1/hosts/[^/]+/reservation(/renew)?";
     private static final Pattern POST_PATHS = Pattern.compile(
             "/api/v1/maintenance|/api/v1/clusters/[^/]+/backup|/api/v1/incidents/[^/]+/(un)?acknowledge|"
                     + RESERVATION);
@@ -61,6 +62,25 @@ record WriteRequests(
                 change);
     }
 
+    /** Also accepts the reserve token. */
+    void postReservation(Router router, String path, BiFunction<RoutingContext, JsonObject, Future<Answer>> change) {
+        post(router, path, this::authorizeReservation, change);
+    }
+
+    /** Also accepts the reserve token, if the request names a holder. */
+    void deleteReservation(Router router, String path, Function<RoutingContext, Future<Answer>> change) {
+        withoutBody(
+                router.delete(path),
+                this::authorizeReservation,
+                request -> grantOf(request).onlyReserves()
+                                && !request.queryParams().contains("holder")
+                        ? Future.succeededFuture(Answer.refusal(
+                                403,
+                                "the reserve token can only release by holder",
+                                "name the holder, or use the write token"))
+                        : change.apply(request));
+    }
+
     /** What authorized a request that has reached its handler. */
     static WriteAuthorizer.Granted grantOf(RoutingContext request) {
         return request.get(GRANT);
@@ -84,7 +104,12 @@ record WriteRequests(
 
     /** Discards any body. */
     void withoutBody(Route route, Function<RoutingContext, Future<Answer>> change) {
-        route.handler(this::authorize)
+        withoutBody(route, this::authorize, change);
+    }
+
+    private void withoutBody(
+            Route route, Handler<RoutingContext> authorize, Function<RoutingContext, Future<Answer>> change) {
+        route.handler(authorize)
                 .handler(request -> {
                     request.request().resume();
                     complete(request, change.apply(request));
@@ -104,6 +129,10 @@ record WriteRequests(
 
     private void authorize(RoutingContext request) {
         authorize(request, WriteAuthorizer.byToken(request, manager.tokenFile()));
+    }
+
+    private void authorizeReservation(RoutingContext request) {
+        authorize(request, WriteAuthorizer.byEitherToken(request, manager.tokenFile(), manager.reserveTokenFile()));
     }
 
     private void authorize(RoutingContext request, Future<WriteAuthorizer.Decision> pending) {

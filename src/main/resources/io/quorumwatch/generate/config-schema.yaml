@@ -47,6 +47,7 @@ http:
     web-config-file: {is: text, description: "File with TLS and authentication settings, in the format of the Prometheus exporter toolkit."}
     external-url: {is: text, description: "Base of the links in notifications. Default: the listen address."}
     write-token-file: {is: text, description: "File with the token for maintenance windows, acknowledgements, restart reservations and backup reports."}
+    reserve-token-file: {is: text, description: "File with a token that can only reserve restarts, silence the members that it reserves, and release by holder."}
     acknowledge-users: {is: texts, description: "Users of web-config-file who may acknowledge incidents without the token. Default: none."}
 
 client:

@@ -343,7 +343,7 @@ paths:
       description: |
         Checks as `safe-to-restart` does. A reservation refuses other restarts in the cluster until the member has restarted and serves,
         or until it expires. The same holder can repeat the request.
-      security: [{writeToken: []}, {writeTokenHeader: []}]
+      security: [{writeToken: []}, {writeTokenHeader: []}, {reserveToken: []}]
       parameters:
         - {$ref: "#/components/parameters/cluster"}
         - {name: member, in: path, required: true, schema: {type: string}}
@@ -381,8 +381,8 @@ paths:
     delete:
       tags: [clusters]
       summary: End the reservation of a member
-      description: Can be repeated.
-      security: [{writeToken: []}, {writeTokenHeader: []}]
+      description: Can be repeated. The reserve token needs `holder`.
+      security: [{writeToken: []}, {writeTokenHeader: []}, {reserveToken: []}]
       parameters:
         - {name: holder, in: query, schema: {type: string}, description: "Refuses with 409 if another holds it. Without it, the release is forced."}
         - {$ref: "#/components/parameters/cluster"}
@@ -404,6 +404,174 @@ paths:
         "403": {$ref: "#/components/responses/Refusal"}
         "404": {$ref: "#/components/responses/Refusal"}
         "409": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/hosts:
+    get:
+      tags: [clusters]
+      summary: List the hosts with their members and reservations
+      description: Shows the latest scheduled scrapes, and starts none.
+      parameters:
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: The hosts.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [hosts, members_without_host, unknown_clusters, generated_at]
+                properties:
+                  hosts: {type: array, items: {$ref: "#/components/schemas/Host"}}
+                  members_without_host: {type: array, items: {$ref: "#/components/schemas/HostMember"}}
+                  unknown_clusters: {type: array, items: {type: string}, description: The clusters whose members are not known.}
+                  generated_at: {type: string, format: date-time}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/hosts/{host}:
+    get:
+      tags: [clusters]
+      summary: Show one host
+      parameters:
+        - {$ref: "#/components/parameters/host"}
+        - {$ref: "#/components/parameters/alias"}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: The host.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/Host"}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/hosts/{host}/safe-to-restart:
+    get:
+      tags: [clusters]
+      summary: Check whether a host is safe to restart
+      description: Checks its members side by side, and every member that could run there in a cluster that cannot be ruled out.
+      parameters:
+        - {$ref: "#/components/parameters/host"}
+        - {$ref: "#/components/parameters/alias"}
+        - {$ref: "#/components/parameters/hostClusters"}
+        - {$ref: "#/components/parameters/pretty"}
+      responses:
+        "200":
+          description: The restart is safe.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/HostAdvice"}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "409":
+          description: The restart is not safe.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/HostAdvice"}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/hosts/{host}/reservation:
+    post:
+      tags: [clusters]
+      summary: Reserve a host if it is safe to restart
+      description: |
+        Always checks, and reserves all of the host's clusters or none. A refusal keeps what the holder already has. The reservation
+        lasts until it is released or expires.
+      security: [{writeToken: []}, {writeTokenHeader: []}, {reserveToken: []}]
+      parameters:
+        - {$ref: "#/components/parameters/host"}
+        - {$ref: "#/components/parameters/alias"}
+        - {$ref: "#/components/parameters/hostClusters"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [for, holder]
+              properties:
+                for: {type: string, description: A duration from 10s to 24h.}
+                holder: {type: string, maxLength: 200, description: A name that identifies the caller.}
+                silence: {type: boolean, default: false, description: "Whether the members' absences are not notified, each for up to 15 minutes."}
+      responses:
+        "201":
+          description: The restart is safe. The reservation is persisted, and every live agent has it.
+          content:
+            application/json:
+              schema: {$ref: "#/components/schemas/HostAdvice"}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "404": {$ref: "#/components/responses/Refusal"}
+        "409":
+          description: The restart is not safe, or the agent has no state directory.
+          content:
+            application/json:
+              schema:
+                anyOf: [{$ref: "#/components/schemas/HostAdvice"}, {$ref: "#/components/schemas/Refusal"}]
+        "413": {$ref: "#/components/responses/Refusal"}
+        "415": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
+    delete:
+      tags: [clusters]
+      summary: Release a host
+      description: Each member stays reserved until a later scrape shows it serving, at most until the expiry. Give either `holder` or `force`.
+      security: [{writeToken: []}, {writeTokenHeader: []}, {reserveToken: []}]
+      parameters:
+        - {$ref: "#/components/parameters/host"}
+        - {$ref: "#/components/parameters/alias"}
+        - {name: holder, in: query, schema: {type: string}, description: Refuses with 409 if another holds it.}
+        - {name: force, in: query, schema: {const: true}, description: Ends any holder's reservation at once. Needs the write token.}
+      responses:
+        "200":
+          description: The host is not held now.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [host, released, unconfirmed_agents]
+                properties:
+                  host: {type: string}
+                  released: {type: boolean, description: Whether it was.}
+                  unconfirmed_agents: {type: integer}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
+        "503": {$ref: "#/components/responses/Refusal"}
+  /api/v1/hosts/{host}/reservation/renew:
+    post:
+      tags: [clusters]
+      summary: Extend a host's reservation
+      description: Checks nothing, and so approves nothing. Refuses with 409 unless the holder still holds the host.
+      security: [{writeToken: []}, {writeTokenHeader: []}, {reserveToken: []}]
+      parameters:
+        - {$ref: "#/components/parameters/host"}
+        - {$ref: "#/components/parameters/alias"}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              required: [for, holder]
+              properties:
+                for: {type: string, description: A duration from 10s to 24h.}
+                holder: {type: string, maxLength: 200, description: A name that identifies the caller.}
+      responses:
+        "200":
+          description: The reservation lasts at least that long.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [host, reservation]
+                properties:
+                  host: {type: string}
+                  reservation: {$ref: "#/components/schemas/HostReservation"}
+        "400": {$ref: "#/components/responses/Refusal"}
+        "401": {$ref: "#/components/responses/Refusal"}
+        "403": {$ref: "#/components/responses/Refusal"}
+        "409": {$ref: "#/components/responses/Refusal"}
+        "413": {$ref: "#/components/responses/Refusal"}
+        "415": {$ref: "#/components/responses/Refusal"}
         "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/history:
     get:
@@ -865,6 +1033,7 @@ components:
   securitySchemes:
     token: {type: http, scheme: bearer, description: The token of the member's log.}
     writeToken: {type: http, scheme: bearer, description: The token in http.write-token-file.}
+    reserveToken: {type: http, scheme: bearer, description: The token in http.reserve-token-file. X-Quorumwatch-Token takes it too.}
     writeTokenHeader: {type: apiKey, in: header, name: X-Quorumwatch-Token, description: "The same token, beside a login. It takes precedence."}
     basic: {type: http, scheme: basic}
   parameters:
@@ -873,6 +1042,22 @@ components:
       in: path
       required: true
       description: The cluster's configured name; for health also `agent`.
+      schema: {type: string}
+    host:
+      name: host
+      in: path
+      required: true
+      description: A declared host, or a member's name or address. The agent resolves no name, and rejects loopback from other machines.
+      schema: {type: string}
+    alias:
+      name: alias
+      in: query
+      description: Further names and addresses of the host, separated by commas.
+      schema: {type: string}
+    hostClusters:
+      name: clusters
+      in: query
+      description: The clusters that run on the host, separated by commas. Others count only if a member is found there.
       schema: {type: string}
     pretty:
       name: pretty
@@ -1537,6 +1722,66 @@ components:
               action: {enum: [start, stop]}
               command: {type: string, description: For a POSIX shell.}
               repeat: {type: boolean, description: Whether the command may fail until the cluster is ready for it.}
+    Host:
+      type: object
+      required: [host, declared, names, members, reservation]
+      properties:
+        host: {type: string}
+        declared: {type: boolean, description: Whether a member declares it or is a pod on it.}
+        names: {type: array, items: {type: string}, description: Its declared names and its members' addresses.}
+        members: {type: array, items: {$ref: "#/components/schemas/HostMember"}}
+        reservation:
+          anyOf: [{$ref: "#/components/schemas/HostReservation"}, {type: "null"}]
+    HostMember:
+      type: object
+      required: [cluster, member, declared_host, address, leads, serving, store]
+      properties:
+        cluster: {type: string}
+        member: {type: string}
+        declared_host: {type: [string, "null"]}
+        address: {type: [string, "null"], description: "The host in its URL; null for a pod, or on another agent's loopback."}
+        leads: {type: boolean}
+        serving: {type: boolean, description: False also if that is unknown.}
+        store: {type: [string, "null"], description: The cluster on which its cluster depends.}
+    HostReservation:
+      type: object
+      required: [host, holder, until, state, members]
+      properties:
+        host: {type: string}
+        holder: {type: string}
+        until: {type: string, format: date-time}
+        state: {enum: [held, released]}
+        members:
+          type: array
+          description: What is still reserved. The member is null for a cluster that could not be ruled out.
+          items:
+            type: object
+            properties:
+              cluster: {type: string}
+              member: {type: [string, "null"]}
+    HostAdvice:
+      type: object
+      required: [host, safe, message, members, unplaced, generated_at]
+      properties:
+        host: {type: string}
+        safe: {type: boolean}
+        message: {type: string, description: The whole advice as lines of text.}
+        reason: {const: several-members, description: "Present if the host runs two members of one cluster, so that waiting does not help."}
+        members: {type: array, items: {$ref: "#/components/schemas/RestartAdvice"}, description: "In a refusal, only those that refuse."}
+        unplaced:
+          type: array
+          description: The clusters that could not be ruled out. A refusal has only those that refuse, each with a member that it cannot spare.
+          items:
+            type: object
+            required: [cluster, safe]
+            properties:
+              cluster: {type: string}
+              safe: {type: boolean}
+              member: {type: string}
+              reason: {type: string}
+              message: {type: string}
+        reservation: {$ref: "#/components/schemas/HostReservation"}
+        generated_at: {type: string, format: date-time}
     RestartAdvice:
       type: object
       required: [cluster, member, safe, reason, blocking, failure_tolerance, voters, majority, remaining, leads, generated_at]
@@ -1557,7 +1802,8 @@ components:
           description: The cluster's reservation, if it has one.
           required: [member, holder, until]
           properties:
-            member: {type: string}
+            member: {type: string, description: The reserved member. A text with spaces if a host's reservation covers any member.}
+            host: {type: string, description: Present if it is part of this host's reservation.}
             holder: {type: string}
             until: {type: string, format: date-time}
         warnings: {type: array, items: {type: string}, description: "What a safe restart still interrupts, or what must follow it."}

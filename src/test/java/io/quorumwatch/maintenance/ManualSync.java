@@ -1,5 +1,6 @@
 package io.quorumwatch.maintenance;
 
+import io.quorumwatch.internal.time.OnContext;
 import io.quorumwatch.state.channel.Approval;
 import io.vertx.core.Future;
 import java.util.List;
@@ -11,6 +12,12 @@ public final class ManualSync {
 
     public static Future<?> run(Reservations reservations) {
         return reservations.sync();
+    }
+
+    /** The same for a deployed manager, whose state belongs to its context. */
+    public static Future<?> onContext(MaintenanceManager manager) {
+        return OnContext.run(
+                manager.reservations().context(), () -> manager.reservations().sync());
     }
 
     public static List<Approval> approvals(Reservations reservations) {

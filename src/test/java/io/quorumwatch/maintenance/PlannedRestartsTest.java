@@ -25,7 +25,7 @@ class PlannedRestartsTest {
             Set.of("m1:2379"));
     private final WindowSet held = WindowSet.EMPTY.add(reserved);
     private final WindowSet ended = held.end(reserved);
-    private final PlannedRestarts planned = new PlannedRestarts(new PodReplacements(cluster -> null));
+    private final PlannedRestarts planned = new PlannedRestarts(new PodReplacements(cluster -> null), cluster -> null);
 
     private boolean silences(WindowSet set, int second, boolean returned) {
         Instant now = Instant.ofEpochSecond(second);

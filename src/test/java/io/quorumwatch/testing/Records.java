@@ -128,7 +128,7 @@ public final class Records {
     }
 
     public static AgentConfig.HttpSettings httpSettings(String host, int port, @Nullable Path webConfigFile) {
-        return new AgentConfig.HttpSettings(host, port, webConfigFile, true, null, null, null, List.of());
+        return new AgentConfig.HttpSettings(host, port, webConfigFile, true, null, null, null, List.of(), null);
     }
 
     public static LineRule lineRule(

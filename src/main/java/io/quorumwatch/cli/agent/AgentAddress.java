@@ -76,8 +76,13 @@ public final class AgentAddress {
      * @throws CommandFailure when no agent answers, or somebody who is none
      */
     public Reply get(String path) {
+        return get(path, DEADLINE);
+    }
+
+    /** A read that may take longer than other requests. */
+    public Reply get(String path, Duration deadline) {
         Base base = base();
-        HttpRequest.Builder request = request(base, path);
+        HttpRequest.Builder request = request(base, path).timeout(deadline);
         if (base.authorization != null) {
             request.header("Authorization", base.authorization);
         }

@@ -26,7 +26,7 @@ public final class BriefWatch {
         this.length = length;
         this.config = config.withAgent(new AgentSettings(
                         config.agent().id(), null, config.agent().maxMembers(), AllowedHosts.NONE))
-                .withHttp(new HttpSettings("127.0.0.1", 0, null, true, null, null, null, List.of()))
+                .withHttp(HttpSettings.DISABLED.withListen("127.0.0.1", 0))
                 .withFleet(null)
                 .withNotification(new NotifySettings(List.of(), List.of()));
     }

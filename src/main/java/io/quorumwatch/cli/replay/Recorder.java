@@ -87,7 +87,7 @@ public final class Recorder extends VerticleBase {
                 .compose(deployed -> discovery.watch(new AgentConfig(
                         new AgentConfig.AgentSettings(
                                 "record", null, AgentConfig.AgentSettings.DEFAULT_MAX_MEMBERS, AllowedHosts.NONE),
-                        new AgentConfig.HttpSettings("", 0, null, true, null, null, null, List.of()),
+                        AgentConfig.HttpSettings.DISABLED.withListen("", 0),
                         new AgentConfig.NotifySettings(List.of(), List.of()),
                         clusters,
                         List.of(),

@@ -45,6 +45,9 @@ public final class StartHistory {
     /** A supervisor that keeps terminating a member also stops it in order, so only this many restarts can be planned. */
     private static final int PLANNED_ALLOWANCE = 3;
 
+    /** More starts than any patch job needs are a crash loop, even on a host that is still reserved. */
+    private static final int REPEATED_ALLOWANCE = 10;
+
     private static final int CAPACITY = 256;
 
     private final Deque<Start> restarts = new ArrayDeque<>();
@@ -121,7 +124,7 @@ public final class StartHistory {
         }
     }
 
-    /** Takes the cluster's approvals before a scrape of the member. One that was given while it ran excuses its next start. */
+    /** Takes the cluster's approvals before a scrape of the member. One that was given while it ran excuses its next start, and a host's several. */
     public void expect(List<Approval> approvals, String member, Instant now) {
         Approval held = null;
         for (Approval each : approvals) {
@@ -129,6 +132,9 @@ public final class StartHistory {
         }
         if (held == null) {
             awaitsApprovedStart = false;
+        } else if (held.repeated()) {
+            approval = held;
+            awaitsApprovedStart = count(held.from(), false) < REPEATED_ALLOWANCE;
         } else if (!held.equals(approval)) {
             Instant from = held.from();
             approval = held;

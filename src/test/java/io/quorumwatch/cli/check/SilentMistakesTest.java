@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -158,7 +157,7 @@ class SilentMistakesTest {
     @ParameterizedTest
     @CsvSource({"0.0.0.0, true", "::, true", "10.0.0.1, true", "127.0.0.1, false", "::1, false", "localhost, false"})
     void aPortBeyondLoopbackWarnsWithoutALogin(String host, boolean warns) {
-        HttpSettings http = new HttpSettings(host, 9745, null, true, null, null, null, List.of());
+        HttpSettings http = HttpSettings.DISABLED.withListen(host, 9745);
 
         assertThat(OpenPortWarning.of(http, WebConfig.OPEN).isPresent()).isEqualTo(warns);
         assertThat(OpenPortWarning.of(http, new WebConfig(null, Map.of("ops", "hash"))))

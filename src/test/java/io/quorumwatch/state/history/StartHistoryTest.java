@@ -268,6 +268,17 @@ class StartHistoryTest {
     }
 
     @Test
+    void aHostsApprovalExcusesItsStartsUntilTheyAreACrashLoop() {
+        List<Approval> approvals = List.of(new Approval("kv", "m1", at(0), at(600), true));
+        for (int second = 30; second <= 330; second += 30) {
+            starts.expect(approvals, "m1", at(second));
+            starts.scraped(at(second), false);
+        }
+
+        assertThat(starts.unplanned(at(340))).containsExactly(at(330));
+    }
+
+    @Test
     void anApprovalDoesNotExcuseTheCrashBeforeIt() {
         starts.refused(at(-5));
         starts.expect(List.of(new Approval("kv", "m1", at(0), at(600))), "m1", at(10));
