@@ -30,7 +30,7 @@ import java.util.List;
 public final class Released {
 
     /** The release from which a fleet can be upgraded. */
-    static final String LAST = "032a11ca";
+    static final String LAST = "c18abb5f";
 
     private Released() {}
 

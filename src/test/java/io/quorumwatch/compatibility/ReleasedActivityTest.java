@@ -128,7 +128,8 @@ class ReleasedActivityTest {
         "2df84bb3, 2027-01-04T03:59:00Z",
         "a258d5fa, 2027-01-04T19:02:00Z",
         "8400ddb1, 2027-01-05T13:10:00Z",
-        "032a11ca, 2027-01-08T15:25:00Z"
+        "032a11ca, 2027-01-08T15:25:00Z",
+        "c18abb5f, 2027-01-09T22:37:00Z"
     })
     void restoresTheOutageAndTheStopsThatLedToIt(String release, Instant now) throws IOException {
         copy(release, "history/status.json");

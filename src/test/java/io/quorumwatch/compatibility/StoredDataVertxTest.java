@@ -62,7 +62,8 @@ class StoredDataVertxTest {
         "2df84bb3/journal, 2027-01-04T03:59:00Z, kv-20270104T035748.028Z",
         "a258d5fa/journal, 2027-01-04T19:02:00Z, kv-20270104T190022.016Z",
         "8400ddb1/journal, 2027-01-05T13:10:00Z, kv-20270105T130840.987Z",
-        "032a11ca/journal, 2027-01-08T15:25:00Z, kv-20270108T152317.608Z"
+        "032a11ca/journal, 2027-01-08T15:25:00Z, kv-20270108T152317.608Z",
+        "c18abb5f/journal, 2027-01-09T22:37:00Z, kv-20270109T223536.464Z"
     })
     void restoresAndExtendsTheJournal(String fixture, Instant now, String incidents, Vertx vertx) throws Exception {
         Files.copy(Released.file(fixture + "/journal-00000001.jsonl"), directory.resolve("journal-00000001.jsonl"));

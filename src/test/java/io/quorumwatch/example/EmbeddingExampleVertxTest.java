@@ -191,7 +191,7 @@ class EmbeddingExampleVertxTest {
                 "src/docs/guide/java-raft.md",
                 "src/docs/reference/event-bus.md",
                 "src/docs/reference/raft.md",
-                "src/test/resources/released/032a11ca/java-examples.txt"
+                "src/test/resources/released/c18abb5f/java-examples.txt"
             })
     void everyJavaBlockOfThePageIsCompiled(Path page) throws IOException {
         String source = sourceOf(getClass())

@@ -47,7 +47,8 @@ class ReleasedAlertsVertxTest {
                 "2df84bb3",
                 "a258d5fa",
                 "8400ddb1",
-                "032a11ca"
+                "032a11ca",
+                "c18abb5f"
             })
     void anOpenAlertContinuesAndResolvesUnderItsKeyAndLabels(String release, Vertx vertx) throws Exception {
         for (String name : List.of(DeliveryFile.NAME, "journal-00000001.jsonl")) {

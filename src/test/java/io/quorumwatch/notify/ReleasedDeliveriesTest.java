@@ -24,7 +24,8 @@ class ReleasedDeliveriesTest {
         "2df84bb3, outage/1799035070",
         "a258d5fa, outage/1799089230",
         "8400ddb1, outage/1799154530",
-        "032a11ca, outage/1799421800"
+        "032a11ca, outage/1799421800",
+        "c18abb5f, outage/1799534140"
     })
     void anOpenOutageKeepsItsDeduplicationKey(String release, String suffix, @TempDir Path journal) throws IOException {
         Files.copy(

@@ -68,6 +68,13 @@ class ReleasedRostersTest {
         assertThat(membersAfterAllLeaveDns(state)).hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = "c18abb5f")
+    void restoresTheLeaderOfARelease(String release) throws Exception {
+        assertThat(membersAfterAllLeaveDns(RELEASE.resolveSibling(release).resolve("journal")))
+                .hasSize(1);
+    }
+
     private static List<MemberConfig> membersAfterAllLeaveDns(Path state) throws Exception {
         ClusterConfig cluster = KeptLeaderFixture.cluster();
         Roster roster = new Roster();

@@ -33,7 +33,8 @@ extraArgs: []
 reloadOnChange: true
 
 fleet:
-  enabled: false
+  # Default: true if the guard enforces.
+  enabled:
   # Number of pods.
   agents: 3
   # Agents that watch each cluster.
@@ -42,6 +43,8 @@ fleet:
   # across upgrades. Tools that render the chart without a cluster would replace it each time, so they need this value.
   tlsSecret: ""
   insecurePlaintext: false
+  # CIDR ranges beside the agents that may connect to the fleet's ports, such as those of subscribers.
+  allow: []
 
 # Completes the DNS names of a fleet's agents and of discovered pods.
 clusterDomain: cluster.local
@@ -87,6 +90,8 @@ persistence:
   size: 1Gi
   # Default: the cluster's default class.
   storageClass: ""
+  # With enabled: false, a directory on each node that keeps the journal. User 65534 must own it.
+  hostPath: ""
 
 # Moves the agent's probes to a port that needs no password, and stays out of the Service. The chart then sets http.health-listen.
 healthPort:
@@ -136,6 +141,8 @@ prometheusRule:
   # Output of "quorumwatch generate rules --config FILE", with --set-file. Default: the rules for the configured profiles,
   # whose warnings do not wait for an absence-grace.
   rules: ""
+  # Default rules with one alert for all conditions but the outage, for an agent that notifies Alertmanager itself.
+  compact: false
   # Built-in profiles that only other releases watch, because the rules cover every agent that Prometheus scrapes.
   extraProfiles: []
 

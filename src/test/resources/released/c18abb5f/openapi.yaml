@@ -162,6 +162,7 @@ paths:
                 properties:
                   status: {$ref: "#/components/schemas/Status", description: "Overall status, as in /health."}
                   generated_at: {type: string, format: date-time}
+                  starting: {type: boolean, description: Whether the agent does not know its clusters yet. A request for one then gets 503.}
                   clusters: {type: array, items: {$ref: "#/components/schemas/ClusterSummary"}}
         "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}:
@@ -436,16 +437,7 @@ paths:
                         ready_seconds: {type: integer}
                         affected_seconds: {type: integer}
                         not_ready_seconds: {type: integer}
-                        availability:
-                          type: object
-                          description: How the windows 24h and 30d divide. Time before monitoring began is unseen.
-                          additionalProperties:
-                            type: object
-                            properties:
-                              serving_seconds: {type: integer}
-                              down_seconds: {type: integer}
-                              planned_down_seconds: {type: integer, description: The part of `down_seconds` in maintenance windows that expect an outage.}
-                              unseen_seconds: {type: integer}
+                        availability: {$ref: "#/components/schemas/Availability"}
         "503": {$ref: "#/components/responses/Refusal"}
   /api/v1/clusters/{cluster}/outages:
     get:
@@ -466,6 +458,7 @@ paths:
                   cluster: {type: string}
                   from: {type: string, format: date-time}
                   until: {type: string, format: date-time}
+                  availability: {$ref: "#/components/schemas/Availability"}
                   outages:
                     type: array
                     description: Newest first. Only proof of service separates two.
@@ -570,10 +563,11 @@ paths:
       summary: Acknowledge an open incident
       description: >-
         Stops its reminders until it gets worse or expires. Any agent of a fleet accepts it. A user in http.acknowledge-users needs no
-        token, and is then recorded as the author.
+        token, and is then recorded as the author. A repeat with the same author and note renews the expiry, and adds no event.
       security: [{writeToken: []}, {writeTokenHeader: []}, {basic: []}]
       parameters:
         - {name: id, in: path, required: true, description: The incident's ID or its cluster's name., schema: {type: string}}
+        - {name: extent, in: query, description: "The incident's `extent` when its reader saw it. If it has become worse since, the response is 409.", schema: {type: string}}
       requestBody:
         required: true
         content:
@@ -584,7 +578,7 @@ paths:
               properties:
                 author: {type: string, maxLength: 200}
                 note: {type: string, maxLength: 200}
-                for: {type: string, description: "The time until it expires, such as 2h; at least 1s. Default: never."}
+                for: {type: string, description: "The time until it expires, such as 2h or 1 h 30 min; at least 1s. Default: never."}
       responses:
         "200":
           description: It is acknowledged, and that is persisted if the agent has a journal directory.
@@ -732,7 +726,7 @@ paths:
                 all_clusters: {type: boolean}
                 members: {type: array, items: {type: string}, description: All by default.}
                 from: {type: string, format: date-time, description: Now by default; at most 90 days ahead.}
-                for: {type: string, description: A duration such as 2h; at most 30d.}
+                for: {type: string, description: A duration such as 2h or 1 h 30 min; at most 30d.}
                 until: {type: string, format: date-time}
                 outage: {type: boolean, description: Also silence cluster-wide failures.}
                 reason: {type: string, maxLength: 200}
@@ -953,6 +947,16 @@ components:
         readiness:
           description: Only in a cluster's data. The fields of the member's readiness route, if they differ from this state.
           type: object
+    Availability:
+      type: object
+      description: How the windows 24h and 30d divide. Time before monitoring began is unseen.
+      additionalProperties:
+        type: object
+        properties:
+          serving_seconds: {type: integer}
+          down_seconds: {type: integer}
+          planned_down_seconds: {type: integer, description: The part of `down_seconds` in maintenance windows that expect an outage.}
+          unseen_seconds: {type: integer}
     Window:
       type: object
       required: [id, source, state, clusters, members, from, until, outage, reason, author]
@@ -965,6 +969,7 @@ components:
         from: {type: [string, "null"], format: date-time}
         until: {type: string, format: date-time}
         outage: {type: boolean}
+        suspended_in: {type: array, items: {type: string}, description: The clusters whose unplanned outage suspends it. Left out if there are none.}
         reason: {type: [string, "null"]}
         author: {type: [string, "null"]}
     WindowChange:
@@ -1036,13 +1041,15 @@ components:
         id: {type: string}
         severity: {enum: [info, warning, page, critical]}
         opened_at: {type: string, format: date-time}
-        down_since: {type: string, format: date-time, description: When the present outage began. Absent unless the title says that the cluster is down.}
+        down_since: {type: string, format: date-time, description: Since when the present outage is proven. Absent unless the title says that the cluster is down.}
         title: {type: string, description: The title of the incident's message.}
         cause: {type: string}
         subjects: {type: array, items: {type: string}}
         proven: {type: boolean, description: Whether the evidence proves the cause.}
         summary: {type: string}
         next: {type: string}
+        pages: {type: boolean, description: "Whether it pages now. False while it is silenced, covered by the page of another incident, or over. HTTP API only."}
+        caused_by: {type: string, description: "The store whose page stands for this one at every pager, while it does. HTTP API only."}
         recovering: {type: boolean, description: "Present and true while the open incident only waits for its recovery period: every member serves, no fault is left and no data was lost."}
         acknowledgement: {$ref: "#/components/schemas/Acknowledgement"}
     Acknowledgement:
@@ -1135,7 +1142,10 @@ components:
               description: How many voters there are, how many are not down, and how many a quorum needs (all, where service needs every one). Null if that is not known.
               properties: {total: {type: integer}, up: {type: integer}, quorum: {type: integer}}
         summary: {type: string, description: "The impact, the facts and a proven cause in a few sentences, as in notifications. HTTP API and webhooks only."}
+        pages: {type: boolean, description: "Whether it pages now. False while it is silenced, covered by the page of another incident, or over. HTTP API only."}
+        caused_by: {type: string, description: "The store whose page stands for this one at every pager, while it does. HTTP API only."}
         recovering: {type: boolean, description: "Present and true while the open incident only waits for its recovery period: every member serves, no fault is left and no data was lost."}
+        extent: {type: string, description: "An opaque summary of what is wrong, for a request to acknowledge it. Absent once resolved. HTTP API only."}
         acknowledgement:
           type: object
           description: Present while an acknowledgement stops the reminders. HTTP API only.
@@ -1162,7 +1172,7 @@ components:
               pages: {type: boolean, description: As in `events`.}
               recorded_once: {type: boolean, description: As in `events`.}
               until: {type: string, format: date-time, description: The end of `down` and `unseen`.}
-              ongoing: {type: boolean, description: "Of `down`, as in the list of outages."}
+              ongoing: {type: boolean, description: "Of `down`, as in the list of outages. False once the incident is resolved."}
               down_seconds: {type: integer, description: "Of `down`, and of the `serving` that ends it."}
               lower_bound: {type: boolean, description: "Of `down` and `serving`, as in the list of outages."}
               unseen_seconds: {type: integer, description: Of `down` and `unseen`.}
@@ -1178,10 +1188,10 @@ components:
               kind:
                 type: string
                 description: >-
-                  `ended`, `notified`, `notification-held`, `notification-failed`, `acknowledged`, `unacknowledged` or `acknowledgement-expired`.
-                  Ignore others.
+                  `ended`, `notified`, `notification-held`, `notification-failed`, `acknowledged`, `unacknowledged`, `acknowledgement-expired` or
+                  `acknowledgement-lapsed`. Ignore others.
               subject: {type: string, description: "The condition, the receiver or the author."}
-              detail: {type: string, description: "The condition's member, the note, or the message's status with the end of its hold or its error. May be empty."}
+              detail: {type: string, description: "The condition's member, the note, why an acknowledgement lapsed, or the message's status with the end of its hold or its error. May be empty."}
               reason: {type: string, description: "Why the message was due or held, such as `page` or `absence-grace`. Left out by an older agent."}
               explanation: {type: string, description: The reason as a sentence.}
               status: {type: string, description: "Of a message, such as `Firing (page)`."}
@@ -1341,6 +1351,7 @@ components:
         profile: {type: string}
         critical: {type: boolean}
         status: {$ref: "#/components/schemas/Status"}
+        down: {type: boolean, description: "Whether it is proven not to serve, also if it is silenced or not critical."}
         looked: {type: boolean, description: Whether the first scrape of every member has finished.}
         leaders: {type: array, items: {type: string}}
         members:
@@ -1471,6 +1482,7 @@ components:
         network: {type: [string, "null"]}
         signals: {type: object, description: Signal values from the last successful scrape., additionalProperties: {type: [number, string]}}
         address: {type: [string, "null"], description: Its URL without secrets.}
+        pod: {type: boolean, description: Whether it was discovered as a Kubernetes pod.}
         in_group: {type: boolean, description: Whether its role belongs to the consensus group.}
     Verdict:
       type: object
