@@ -1,7 +1,5 @@
 package io.quorumwatch.fleet;
 
-import com.fasterxml.jackson.annotation.JacksonInject;
-import com.fasterxml.jackson.annotation.OptBoolean;
 import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -12,16 +10,10 @@ import org.jspecify.annotations.Nullable;
  * @param group clusters of one group are assigned together
  * @param pinnedTo the preferred agents; empty for any
  * @param fingerprint equal on agents that evaluate the cluster alike
- * @param servers digests of the configured addresses and discovery sources; empty if they are unknown, as from an agent of 0.14.0
+ * @param servers digests of the configured addresses and discovery sources; empty if they are unknown
  */
 public record ClusterSpec(
-        String group,
-        Set<String> pinnedTo,
-        boolean critical,
-        String fingerprint,
-
-        @JacksonInject(value = WireFormat.EMPTY_IF_MISSING, useInput = OptBoolean.TRUE)
-        Set<String> servers) {
+        String group, Set<String> pinnedTo, boolean critical, String fingerprint, Set<String> servers) {
 
     /** Whether the two describe different clusters under one name, as after a configuration was copied to another site. */
     boolean hasOtherServersThan(ClusterSpec other) {

@@ -1,7 +1,6 @@
 package io.quorumwatch.fleet;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.InjectableValues;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.quorumwatch.bus.json.BusModule;
@@ -10,13 +9,9 @@ import io.quorumwatch.internal.Gzip;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Set;
 
 /** Encodes fleet messages as a version byte followed by gzipped JSON. Unknown fields are ignored, and a missing one is an error. */
 final class WireFormat {
-
-    /** The id to inject into a set that an earlier release does not send. */
-    static final String EMPTY_IF_MISSING = "empty-set";
 
     private static final byte VERSION = 1;
 
@@ -24,7 +19,6 @@ final class WireFormat {
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
-            .injectableValues(new InjectableValues.Std().addValue(EMPTY_IF_MISSING, Set.of()))
             .addModule(BusModule.create())
             .build();
 

@@ -18,9 +18,6 @@ public final class SummaryTimeline {
     /** The start of each period in epoch seconds. It has no end time, so that it changes only with the service. */
     private static final String PERIODS = "timeline";
 
-    /** A 0.14.0 peer sends this field, which is not part of the API. */
-    private static final String SHARES_RECORD = "shares_record";
-
     /** More than begin, or are corrected, between two samples. */
     private static final int MAX_PERIODS = 8;
 
@@ -39,7 +36,6 @@ public final class SummaryTimeline {
 
     static void removeFrom(JsonObject summary) {
         summary.remove(PERIODS);
-        summary.remove(SHARES_RECORD);
     }
 
     /** Oldest first; the last lasts until now. */

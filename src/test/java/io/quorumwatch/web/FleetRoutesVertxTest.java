@@ -222,7 +222,7 @@ class FleetRoutesVertxTest {
                 .last()
                 .returns(ServiceTimeline.Kind.SERVING, ServiceTimeline.Period::kind)
                 .returns(Site.START.plusSeconds(9), ServiceTimeline.Period::until);
-        assertThat(c.get("/api/v1/clusters").body()).doesNotContain("timeline", "shares_record");
+        assertThat(c.get("/api/v1/clusters").body()).doesNotContain("timeline");
     }
 
     @Test
