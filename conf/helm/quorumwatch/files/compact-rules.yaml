@@ -2,7 +2,7 @@
 #
 # The agent applies pending periods and maintenance windows, so change those in its configuration and regenerate with --config.
 # Labels: severity (info, warning, page, critical, or as in notify.severity-labels) and audience (on-call, tee-operator, security).
-# Scrape the agent at least every 15 s, and group by [watched, audience, outage, outage_start, data_risk] in Alertmanager.
+# Scrape the agent at least every 15 s. In Alertmanager, group pages by [watched, audience, outage, data_risk] and your external labels.
 # Scrape every agent of a fleet, with target labels that differ only in instance and pod.
 #
 # If the agent also notifies Alertmanager directly, add the output of "quorumwatch generate inhibitions" to avoid duplicates.
@@ -73,6 +73,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition!="cluster-not-ready"}
         labels:
           audience: '{{ if eq $labels.condition "attestation-expiring" "attestation-refused" }}tee-operator{{ else if eq $labels.condition "escalation" }}security{{ else }}on-call{{ end }}'
+          data_risk: '{{ if eq $labels.condition "chunk-buffer-pressure" "corruption-alarm" "cross-safety-violated" "data-diverged" "database-full" "database-quota-low" "digest-mismatch" "empty-leader" "finality-violated" "flushes-failing" "history-diverging" "history-lost" "history-rewritten" "leader-multiple" "message-invalid" "message-undeclared" "object-storage-behind" "object-storage-failing" "object-storage-gap" "object-storage-lag" "own-cluster" "primary-without-lock" "replica-data-gap" "revision-diverged" "zxid-regressed" }}{{ $labels.condition }}{{ end }}'
+          outage: '{{ if eq $labels.condition "audit-failing" "audit-slow" "block-too-old" "chain-stalled" "chain-unavailable" "chain-unreachable" "commit-frozen" "commits-failing" "corruption-alarm" "cross-safety-violated" "data-diverged" "database-full" "empty-leader" "finality-violated" "history-diverging" "history-lost" "history-rewritten" "leader-absent" "leader-multiple" "log-writes-late" "member-unready" "message-invalid" "message-undeclared" "no-serving-member" "own-cluster" "primary-without-lock" "quorum-lost" "requests-stuck" "revision-diverged" "round-stall" "sync-standby-missing" "sync-writes-late" "watcher-blind" }}true{{ end }}'
         annotations:
           summary: '{{ $labels.watched }}: {{ $labels.condition }}{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The agent''s QuorumwatchIncident alert has the cause, unless it could not be sent. The next step is in the agent''s runbook: /runbook/{{ $labels.watched }}#{{ $labels.condition }}'

@@ -2,7 +2,7 @@
 #
 # The agent applies pending periods and maintenance windows, so change those in its configuration and regenerate with --config.
 # Labels: severity (info, warning, page, critical, or as in notify.severity-labels) and audience (on-call, tee-operator, security).
-# Scrape the agent at least every 15 s, and group by [watched, audience, outage, outage_start, data_risk] in Alertmanager.
+# Scrape the agent at least every 15 s. In Alertmanager, group pages by [watched, audience, outage, data_risk] and your external labels.
 # Scrape every agent of a fleet, with target labels that differ only in instance and pod.
 #
 # If the agent also notifies Alertmanager directly, add the output of "quorumwatch generate inhibitions" to avoid duplicates.
@@ -114,6 +114,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="audit-failing"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the node rejects requests because it cannot write its audit log{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Vault fails a request that no audit device has recorded. This text quotes default thresholds; the cluster's may differ. Free space on the audit volume of the node (`df`) by archiving old logs, or repair the destination of its audit device. Send Vault SIGHUP if you replace the file. Disabling the device would lose the salt of its hashes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -121,6 +122,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="audit-slow"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: requests to the node wait for an audit device{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'Auditing a request took more than 2500 ms on average. This text quotes default thresholds; the cluster''s may differ. Search the log of the node for "audit" to find the device, and repair its destination: the collector and the network path for a socket, or the volume for a file. Disabling the device would lose the salt of its hashes. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -163,6 +165,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="block-too-old"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: The latest block that the node knows is older than the configured limit{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'No watched node has seen a new block for longer than the chain''s operator accepts. This text quotes default thresholds; the cluster''s may differ. Check whether transactions are waiting: the sequencer seals no empty blocks. If they are, search the main node''s log for state_keeper and check its Postgres, or contact the chain''s operator. If the chain is often idle, raise busy-blocks or the limit of block-too-old. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -226,6 +229,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="chain-stalled"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the node has no recent block{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: No node of its chain has a block from the last 60 seconds. The sequencer has stopped, or the nodes are not syncing. This text quotes default thresholds; the cluster's may differ. Compare the latest block of the node with an independent node. If both have stopped, check the sequencer; otherwise check this node's sync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -233,6 +237,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="chain-unavailable"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: The watched nodes of {{ $labels.watched }} cannot serve the chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The main node is down or not ready. If no main node is watched, this applies to every external node. GET /api/v1/clusters/{{ $labels.watched }}/components shows which components are not ready. A node that is missing there is unreachable. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -240,6 +245,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="chain-unreachable"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the chain of the node has no node that responds{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The chain has several nodes, and all are unreachable. It may still run, but its messages are not being checked. Check the process and the log of each node of that chain, and the agent's network path to the node's host. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -254,6 +260,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="chunk-buffer-pressure"}
         labels:
           audience: on-call
+          data_risk: chunk-buffer-pressure
         annotations:
           summary: '{{ $labels.watched }}: The Primary''s chunk buffer is filling up{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The buffer holds more than 3145728 bytes and is not being flushed. A Primary that cannot flush a full buffer stops accepting writes. This text quotes default thresholds; the cluster's may differ. Check the latency and throttling of object storage, and search the log of the node on its host for "flush|object_storage". Do not restart the node until its records are in object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -304,6 +311,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="commit-frozen"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: nothing is being committed although there is a leader{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: There is a leader and pending work, but the commit index is not advancing on any member. Check the disk of the leader (`iostat -x 1 5`), and that it reaches a majority of the members. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -311,6 +319,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="commits-failing"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: The Primary fails every write{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Writes keep failing, and the committed revision does not advance. This text quotes default thresholds; the cluster's may differ. To see whether the disk or object storage fails, search the log of the node on its host for "write_failed". Then check its data disk (`df`). Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -388,6 +397,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="corruption-alarm"}
         labels:
           audience: on-call
+          data_risk: corruption-alarm
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: etcd rejects writes: the CORRUPT alarm is armed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A consistency check found different data on one member. Writes fail until the alarm is disarmed. Keep every member's data, and compare their hashes as the full procedure shows. Do not disarm the alarm until they agree. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -402,6 +413,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="cross-safety-violated"}
         labels:
           audience: on-call
+          data_risk: cross-safety-violated
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the node marked a block with an invalid message as safe{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The block should have been replaced. This is a consensus failure, and bridged funds are at risk. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, pause the bridge of the node unless you know that its `safe` tag means only local-safe, and call the chain's maintainers. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -409,6 +422,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="data-diverged"}
         labels:
           audience: on-call
+          data_risk: data-diverged
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: The data of the node diverges from the chain{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Its reorg detector or consistency checker has found a mismatch. The node's own health check still returns 200. This text quotes default thresholds; the cluster's may differ. Take the node out of the load balancer and keep its data. Run `curl -s URL` to find the diverging batch, and compare it with L1 and another node. If only reorg_detector reports it, the node exits and undoes those batches by itself at its next start. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -423,6 +438,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="database-full"}
         labels:
           audience: on-call
+          data_risk: database-full
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: etcd rejects writes: the database has reached its quota or the NOSPACE alarm is armed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Writes fail until the database is below its quota and the alarm is disarmed. Check that the disks have room (`df`), then raise the quota as the full procedure shows. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -437,6 +454,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="database-quota-low"}
         labels:
           audience: on-call
+          data_risk: database-quota-low
         annotations:
           summary: '{{ $labels.watched }}: the database is close to its quota{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The database uses more than 95 % of its quota. Writes are rejected once it reaches the quota. This text quotes default thresholds; the cluster's may differ. Check the database sizes with `etcdctl endpoint status --cluster -w table`, and raise --quota-backend-bytes if they are expected. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -458,6 +476,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="digest-mismatch"}
         labels:
           audience: on-call
+          data_risk: digest-mismatch
         annotations:
           summary: '{{ $labels.watched }}: the data of the server differs from the leader''s{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The digest of its data tree did not match that of a transaction or snapshot. It keeps serving clients. This text quotes default thresholds; the cluster''s may differ. Move clients away from the server, and keep a copy of dataDir and dataLogDir of every server. Then compare /commands/hash on their AdminServers: it lists recent digests by zxid, and the server that differs from the majority is the damaged one. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -493,6 +512,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="empty-leader"}
         labels:
           audience: on-call
+          data_risk: empty-leader
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the member leads a new cluster without the data{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'For etcd: It is the only voter of its cluster and accepts writes, while another running member last reported over twice its revision. Stop the member on its host and keep the data of every member, or, if you restored it on purpose, stop the old members. Clients may have written to the member. If its original data directory is only unmounted, put that back. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every member that has lost its data. For zookeeper: The leader''s zxid has fallen, and a server that last reported a higher one runs without joining, or would lose the next election. Stop the server on its host and keep the data of every server, or, if you restored it on purpose, stop the old servers. Clients may have written to the server. If the original data directories are only unmounted, put them back, and then start all servers, which needs no approval. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every server that has lost its data. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -528,6 +549,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="finality-violated"}
         labels:
           audience: on-call
+          data_risk: finality-violated
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: A finalized block was replaced on the node{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The node returns a different hash for a block that it had reported as finalized. This text quotes default thresholds; the cluster's may differ. Fetch that block from a second node of the same chain. If it was replaced there too, pause the bridge of the node and call the chain's maintainers. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -542,6 +565,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="flushes-failing"}
         labels:
           audience: on-call
+          data_risk: flushes-failing
         annotations:
           summary: '{{ $labels.watched }}: the node cannot flush its chunk buffer{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Flushes keep failing, so committed records exist only on the nodes. This text quotes default thresholds; the cluster's may differ. Check that the node's host can write to object storage (network, credentials, quota). Keep the node running, because it may hold records that object storage lacks. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -598,6 +622,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="history-diverging"}
         labels:
           audience: on-call
+          data_risk: history-diverging
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: two leaders are committing, and one side''s writes will be lost{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The commit index has advanced under two leaders since they were separated. When they reconnect, the entries of one side are discarded. Stop the clients that write, and keep the logs and data of every member before you restart any. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -605,6 +631,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="history-lost"}
         labels:
           audience: on-call
+          data_risk: history-lost
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the cluster restarted without some of its committed data{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: After a restart, the leader and a majority have a lower commit index than before. They were started with empty data directories or restored from a snapshot. The condition resolves when the old index is reached, or after 15 minutes; that does not mean that the data is back. Unless you restored it on purpose, stop the clients that write and keep all data of every member, old and new. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -612,6 +640,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="history-rewritten"}
         labels:
           audience: on-call
+          data_risk: history-rewritten
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: committed entries were lost or skipped{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member's commit index decreased without a restart, or followers were ahead of their leader in 3 consecutive scrapes. This text quotes default thresholds; the cluster's may differ. Stop the clients that write, and keep the logs and data of every member before you restart any. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -640,6 +670,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="leader-absent"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the cluster has no leader{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A majority of the cluster is reachable, no member reports being the leader, and nothing is being committed. Check that a majority of the members is running and that they can reach each other. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -661,6 +692,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="leader-multiple"}
         labels:
           audience: on-call
+          data_risk: leader-multiple
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: more than one member reports being the leader{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Two or more members report being the leader. If they could reach each other, this would resolve within one election timeout. Check the network between the members that report being the leader. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -703,6 +736,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="log-writes-late"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: writes to the Raft log of the server keep taking over 5 s{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'For consul, nomad: It leads, so the writes of every client wait as long, and may time out. Check the disk of the server on its host (`iostat -x 1 5`, `dmesg | tail`), and move any other load off it. For vault: It leads, so the writes of every client wait as long, and may time out. Check the disk of the node on its host (`iostat -x 1 5`, `dmesg | tail`), and move any other load off it. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -766,6 +800,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="member-unready"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: a member reports that it is not ready{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A member responds, but reports that it cannot serve requests. The incident quotes its response. This text quotes default thresholds; the cluster's may differ. Read the end of the log of the member on its host, and look for errors. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -780,6 +815,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="message-invalid"}
         labels:
           audience: on-call
+          data_risk: message-invalid
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the node executed a cross-chain message that fails validation{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The message failed validation on two separate fetches. The chain must replace the block that contains it. First check that parameters.chains lists every chain of the set. Enable the interop filter's failsafe, which also blocks valid messages, then confirm that the block is replaced. If it is not, or the chain stops, call the chain's maintainers. GET /api/v1/clusters/{{ $labels.watched }}/messages?status=invalid lists the transactions. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -787,6 +824,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="message-undeclared"}
         labels:
           audience: on-call
+          data_risk: message-undeclared
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the node executed a message that is missing from its transaction''s access list{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The inbox contract should have reverted the transaction. Messages can bypass the sequencer's checks. Enable the interop filter's failsafe and check the transaction's access list on a second node. If the checksum is missing there too, pause the bridge of the node and call the chain's maintainers. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -808,6 +847,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="no-serving-member"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: no member serves clients{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Every running voter is stalled, has no leader, fails its health check or does not accept new connections. Run `quorumwatch status` to see why each member fails, then check their disks (`df`) and certificates. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -885,6 +925,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-behind"}
         labels:
           audience: on-call
+          data_risk: object-storage-behind
         annotations:
           summary: '{{ $labels.watched }}: committed writes are not reaching object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: A committed write has waited more than 120 s to be uploaded. Until then it exists only on the nodes, and the Primary stops accepting writes when its buffer is full. This text quotes default thresholds; the cluster's may differ. Check the latency and throttling of object storage, and search the log of the node on its host for "flush|object_storage". Do not restart the node until its records are in object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -892,6 +933,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-failing"}
         labels:
           audience: on-call
+          data_risk: object-storage-failing
         annotations:
           summary: '{{ $labels.watched }}: the node cannot write to object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: More than 2 consecutive chunk writes have failed. This text quotes default thresholds; the cluster's may differ. Check that the node's host can write to object storage (network, credentials, quota). Keep the node running, because it may hold records that object storage lacks. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -899,6 +941,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-gap"}
         labels:
           audience: on-call
+          data_risk: object-storage-gap
         annotations:
           summary: '{{ $labels.watched }}: Object storage lacks some committed records{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'A Primary resigned without flushing its buffer, after it had stored a later record. No snapshot has been created since. This text quotes default thresholds; the cluster''s may differ. Back up the data directory of each node. Do not restart any until the Primary''s next snapshot has stored the records: a restarted node can discard its database, and then cannot load. Keep writes running, because only a write that reaches a `snapshot` threshold of Netsy''s configuration starts one. Meanwhile, route clients away from the nodes that fail or are missing records. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -906,6 +949,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="object-storage-lag"}
         labels:
           audience: on-call
+          data_risk: object-storage-lag
         annotations:
           summary: '{{ $labels.watched }}: Object storage is more than 50000 revisions behind the Primary{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: These revisions are committed but exist only in the nodes' local databases. This text quotes default thresholds; the cluster's may differ. Check the latency and throttling of object storage, and search the log of the node on its host for "flush|object_storage". Do not restart the node until its records are in object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -934,6 +978,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="own-cluster"}
         labels:
           audience: on-call
+          data_risk: own-cluster
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the server leads a cluster of its own{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'For consul, nomad: It has no Raft peers and accepts writes, while another server leads too. Read the end of the log of the server on its host, and look for errors. For netsy: It accepts writes without a majority of the nodes, beside the Primary that the cluster already had. Stop the clients that write through the node, and keep its data. Compare its bucket and `key_prefix` with those of the other nodes. For vault: It accepts writes apart from the nodes that have the data of the cluster. Read the end of the log of the node on its host, and look for errors. For zookeeper: It accepts writes that the ensemble never sees. Read the end of the log of the server on its host, and look for errors. This text quotes default thresholds; the cluster''s may differ. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -1025,6 +1071,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="primary-without-lock"}
         labels:
           audience: on-call
+          data_risk: primary-without-lock
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the node accepts writes, but another node holds the leader lock{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'Patroni rewinds such a primary, which discards the writes that only it accepted. This text quotes default thresholds; the cluster''s may differ. Run `patronictl list` to see which node holds the leader lock. If you need the writes that only the other primary accepted, dump them first. Stop PostgreSQL on the other primary, and copy its data directory: once it is not paused, Patroni rewinds it, which discards the writes that only it accepted. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
@@ -1067,6 +1115,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="quorum-lost"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the cluster has lost quorum{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The largest group of connected voters is smaller than a majority. A member counts as lost if neither the agent nor its peers can reach it, or if it does not rejoin after a restart. Run `quorumwatch status` to see which members are down or cut off, and bring them back with their data. Do not restart the running ones. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1137,6 +1186,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="replica-data-gap"}
         labels:
           audience: on-call
+          data_risk: replica-data-gap
         annotations:
           summary: '{{ $labels.watched }}: the node is missing records and serves incomplete reads{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The replication stream started after the last revision that the Replica held. Its revision metrics do not show this. Route clients away from the node. Then reload its records as `quorumwatch explain {{ $labels.watched }}` describes, with writes paused. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1179,6 +1229,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="requests-stuck"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: requests pile up on the node, and nothing is committed{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: More than 5 requests are waiting, their number grows, and few finish. This text quotes default thresholds; the cluster's may differ. Check whether the disk of the node on its host still completes writes (`iostat -x 1 5`, `dmesg | tail`). If it hangs, an unsealed majority takes over only once the process of the node has exited, which can need SIGKILL. Otherwise `vault read sys/in-flight-req` shows which requests wait. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1193,6 +1244,8 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="revision-diverged"}
         labels:
           audience: on-call
+          data_risk: revision-diverged
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: members have different data at the same applied index{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: In 3 comparisons in a row, a member's revision did not match that of its peers for the entries it had applied. Reads return different results depending on the member. This text quotes default thresholds; the cluster's may differ. Keep every member's data, and compare their hashes as the full procedure shows. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1214,6 +1267,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="round-stall"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: no round was finalized in time{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: No round was finalized for 3 × round-period + round-deadline. Check that there is one leader, that every member is running and that clients are sending. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1305,6 +1359,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="sync-standby-missing"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: commits are blocked, because there is no synchronous standby{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: With synchronous_mode_strict, every commit waits until a standby confirms it. This text quotes default thresholds; the cluster's may differ. Run `patronictl list`, and bring back a streaming replica that does not have the tag nosync. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1312,6 +1367,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="sync-writes-late"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: Writes miss their deadline because they wait for object storage{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: The mean duration of a synchronous write, including its wait in the Primary's queue, is above 5 s. This text quotes default thresholds; the cluster's may differ. Check the network from the node's host to object storage, and whether the bucket is throttled. If mode="sync" in netsy_object_storage_write_duration_seconds is as fast as usual, check the disk of the node and the write rate of its clients. Bring back any missing Replica, because quorum writes do not wait for object storage. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1368,6 +1424,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="watcher-blind"}
         labels:
           audience: on-call
+          outage: 'true'
         annotations:
           summary: '{{ $labels.watched }}: the agent cannot reach enough members{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: Scrapes fail for more than 33.3 % of the members, or for a majority of the voters, and no peer confirms that they are down; all of them close new connections without a response or reject client checks with a rate limit; or no members were discovered. The agent's own configuration or network may be at fault. This text quotes default thresholds; the cluster's may differ. Run `quorumwatch check --live FILE` on the agent's host. It shows why each scrape fails. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
@@ -1382,6 +1439,7 @@ groups:
         expr: quorumwatch:condition_firing:alerting{condition="zxid-regressed"}
         labels:
           audience: on-call
+          data_risk: zxid-regressed
         annotations:
           summary: '{{ $labels.watched }}: the server may lack data that the ensemble had{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The leader''s zxid has fallen. The condition lasts while a server that had more has not joined, and otherwise until the old zxid is reached or for 15 minutes. Its end does not mean that the data is back. This text quotes default thresholds; the cluster''s may differ. Unless you restored it on purpose, stop the clients that write and copy the data of every server. Start none: the new leader can overwrite a server that joins. Clients may have written to the server. If the original data directories are only unmounted, put them back, and then start all servers, which needs no approval. Otherwise follow `quorumwatch recover {{ $labels.watched }} --lost MEMBERS`, with every server that has lost its data. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'

@@ -13,7 +13,7 @@ public final class AlertRules {
 
             The agent applies pending periods and maintenance windows, so change those in its configuration and regenerate with --config.
             Labels: severity (info, warning, page, critical, or as in notify.severity-labels) and audience (on-call, tee-operator, security).
-            Scrape the agent at least every 15 s, and group by [watched, audience, outage, outage_start, data_risk] in Alertmanager.
+            Scrape the agent at least every 15 s. In Alertmanager, group pages by [watched, audience, outage, data_risk] and your external labels.
             Scrape every agent of a fleet, with target labels that differ only in instance and pod.
 
             If the agent also notifies Alertmanager directly, add the output of "quorumwatch generate inhibitions" to avoid duplicates.

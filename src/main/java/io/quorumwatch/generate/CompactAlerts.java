@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -27,11 +28,29 @@ final class CompactAlerts {
     /** Returns the rules for all conditions. */
     static List<Alert> rules(Scope scope) {
         List<Alert> rules = new ArrayList<>();
-        ConditionAlert.all(scope).stream()
+        List<ConditionAlert> singles = ConditionAlert.all(scope);
+        singles.stream()
                 .filter(each -> each.condition().equals(OUTAGE))
                 .forEach(each -> rules.addAll(each.alert().splitAtWarnings(scope.warningHold())));
-        rules.addAll(anyCondition(scope, audienceTemplate(scope)).splitAtWarnings(scope.warningHold()));
+        SortedMap<String, String> labels = new TreeMap<>(Map.of("audience", audienceTemplate(scope)));
+        putWhereSet(labels, ConditionAlert.OUTAGE, "true", singles);
+        putWhereSet(labels, ConditionAlert.DATA_RISK, CONDITION_LABEL, singles);
+        rules.addAll(anyCondition(scope, labels).splitAtWarnings(scope.warningHold()));
         return rules;
+    }
+
+    /** Gives the label to the conditions whose single rules have it. Prometheus drops it from the others, where its value is empty. */
+    private static void putWhereSet(
+            Map<String, String> labels, String name, String value, List<ConditionAlert> singles) {
+        String conditions = singles.stream()
+                .filter(each -> each.alert().labels().containsKey(name)
+                        && !each.condition().equals(OUTAGE))
+                .map(each -> " \"" + each.condition() + "\"")
+                .distinct()
+                .collect(Collectors.joining());
+        if (!conditions.isEmpty()) {
+            labels.put(name, "{{ if eq $labels.condition" + conditions + " }}" + value + "{{ end }}");
+        }
     }
 
     /** Returns the alert that the compact rules raise in place of this one. */
@@ -39,17 +58,18 @@ final class CompactAlerts {
         if (single.condition().equals(OUTAGE)) {
             return single;
         }
-        Alert alert = anyCondition(scope, single.alert().labels().getOrDefault("audience", ""));
-        return new ConditionAlert(alert, single.condition(), single.cluster(), single.severity());
+        SortedMap<String, String> labels = new TreeMap<>(single.alert().labels());
+        labels.remove("variant");
+        return new ConditionAlert(anyCondition(scope, labels), single.condition(), single.cluster(), single.severity());
     }
 
-    private static Alert anyCondition(Scope scope, String audience) {
+    private static Alert anyCondition(Scope scope, SortedMap<String, String> labels) {
         String step = scope.externalUrl() + "/runbook/" + ConditionAlert.CLUSTER_LABEL + "#" + CONDITION_LABEL;
         return new Alert(
                 KEY,
                 RecordingRule.ALERTING.metric() + "{condition!=\"" + OUTAGE + "\"}",
                 Duration.ZERO,
-                new TreeMap<>(Map.of("audience", audience)),
+                labels,
                 ConditionAlert.CLUSTER_LABEL + ": " + CONDITION_LABEL + ConditionAlert.SUBJECTS,
                 "The agent's " + AlertText.ALERT_NAME
                         + " alert has the cause, unless it could not be sent. The next step is in the agent's runbook: "

@@ -2,8 +2,10 @@ package io.quorumwatch.generate;
 
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
+import io.quorumwatch.catalogue.Availability;
 import io.quorumwatch.catalogue.Catalogue;
 import io.quorumwatch.catalogue.Condition;
+import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.diagnosis.CauseGuide;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +38,9 @@ record ConditionAlert(Alert alert, String condition, String cluster, Severity se
 
     static final String CLUSTER_LABEL = "{{ $labels.watched }}";
 
+    static final String OUTAGE = "outage";
+    static final String DATA_RISK = "data_risk";
+
     private record Text(String summary, String description, Audience audience, Severity severity) {}
 
     static List<ConditionAlert> all(Scope scope) {
@@ -64,8 +69,12 @@ record ConditionAlert(Alert alert, String condition, String cluster, Severity se
                 .flatMap(List::stream)
                 .toList();
         List<ConditionAlert> alerts = new ArrayList<>();
-        variants.forEach((text, names) -> alerts.add(
-                of(key, text, names.equals(common) ? matcher("!~", others) : matcher("=~", names), names.get(0))));
+        variants.forEach((text, names) -> alerts.add(of(
+                key,
+                text,
+                grouping(key, users, users),
+                names.equals(common) ? matcher("!~", others) : matcher("=~", names),
+                names.get(0))));
         return alerts;
     }
 
@@ -75,9 +84,8 @@ record ConditionAlert(Alert alert, String condition, String cluster, Severity se
         boolean uniform =
                 RuleSet.variants(users, rules -> List.of(text(key, rules))).size() == 1;
         boolean builtIn = Condition.keys().contains(key);
-        RuleSet rules = uniform || !builtIn
-                ? users.get(0)
-                : new RuleSet(List.of(), CauseGuide.examplePlan(Catalogue.DEFAULT, Scope.CLUSTER));
+        RuleSet generic = new RuleSet(List.of(), CauseGuide.examplePlan(Catalogue.DEFAULT, Scope.CLUSTER));
+        RuleSet rules = uniform || !builtIn ? users.get(0) : generic;
         String note =
                 rules.limits(key).isEmpty() ? "" : " This text quotes default thresholds; the cluster's may differ.";
         String advice = builtIn || variants.size() == 1
@@ -85,7 +93,7 @@ record ConditionAlert(Alert alert, String condition, String cluster, Severity se
                 : variants.entrySet().stream()
                         .map(variant -> "For " + String.join(", ", variant.getValue()) + ": " + variant.getKey())
                         .collect(Collectors.joining(" ", "", note));
-        return of(key, text(key, rules, advice), "", "acme");
+        return of(key, text(key, rules, advice), grouping(key, builtIn ? List.of(generic) : users, users), "", "acme");
     }
 
     /** The description, the note and the first step. */
@@ -112,12 +120,11 @@ record ConditionAlert(Alert alert, String condition, String cluster, Severity se
                 .collect(Collectors.joining(" "));
     }
 
-    private static ConditionAlert of(String key, Text text, String matcher, String cluster) {
+    private static ConditionAlert of(
+            String key, Text text, Map<String, String> grouping, String matcher, String cluster) {
         TreeMap<String, String> labels =
                 new TreeMap<>(Map.of("audience", text.audience().word()));
-        if (key.equals(Condition.CLUSTER_NOT_READY.key())) {
-            labels.put("outage", "true"); // It fires in every outage, and is routed like the agent's outage alert.
-        }
+        labels.putAll(grouping);
         if (matcher.contains("=~")) {
             labels.put("variant", cluster); // promtool rejects two rules with the same name and labels.
         }
@@ -129,6 +136,24 @@ record ConditionAlert(Alert alert, String condition, String cluster, Severity se
                 CLUSTER_LABEL + ": " + template(text.summary()) + SUBJECTS,
                 template(text.description()));
         return new ConditionAlert(alert, key, cluster, text.severity());
+    }
+
+    /**
+     * Returns the labels by which the pager's route groups. A symptom of an outage can fire just before the outage's own rule, so it shares
+     * that group.
+     *
+     * @param deciding the rule sets that must all take the condition for an outage
+     */
+    private static Map<String, String> grouping(String key, List<RuleSet> deciding, List<RuleSet> users) {
+        Map<String, String> labels = new TreeMap<>();
+        if (key.equals(Condition.CLUSTER_NOT_READY.key())
+                || deciding.stream().allMatch(each -> each.plan().availability(key) != Availability.AFFECTED)) {
+            labels.put(OUTAGE, "true");
+        }
+        if (users.stream().anyMatch(each -> Runbook.of(each.plan().catalogue()).threatensData(key))) {
+            labels.put(DATA_RISK, key);
+        }
+        return labels;
     }
 
     private static String matcher(String operator, List<String> clusters) {

@@ -9,6 +9,7 @@ import io.quorumwatch.health.LongerWaits;
 import io.quorumwatch.notify.AlertText;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,6 +34,9 @@ public final class Inhibitions {
 
     /** The alerts on conditions, and no others, carry this label. */
     private static final String ON_ANY_CONDITION = "condition =~ \".+\"";
+
+    /** The external label by which the guide's route separates sites. The agent's own alerts have it only from {@code notify.labels}. */
+    private static final String SITE = "site";
 
     private final Scope scope;
     private final AlertLabels labels;
@@ -68,7 +72,8 @@ public final class Inhibitions {
             add(
                     List.of(anyOf("severity =~", paging), ON_ANY_CONDITION),
                     List.of(anyOf("severity =~", lesser), ON_ANY_CONDITION),
-                    "condition");
+                    "condition",
+                    SITE);
         }
 
         List<String> broad = List.of(outage, Condition.UNIVERSE_INCIDENT.key());
@@ -84,7 +89,8 @@ public final class Inhibitions {
                         ON_ANY_CONDITION,
                         anyOf("condition !~", exempt),
                         "severity = " + labels.severity(Severity.PAGE.word()),
-                        "audience = " + Audience.ON_CALL.word()));
+                        "audience = " + Audience.ON_CALL.word()),
+                SITE);
     }
 
     /** Includes disabled conditions, so that the rules stay right when one is switched on. */
@@ -117,12 +123,12 @@ public final class Inhibitions {
 
     /** Each rule stays within one cluster of one installation. */
     private void add(List<String> source, List<String> target, String... alsoEqual) {
-        List<String> equal = new ArrayList<>(List.of("watched"));
+        Set<String> equal = new LinkedHashSet<>(List.of("watched"));
         equal.addAll(List.of(alsoEqual));
         equal.addAll(labels.installation().keySet());
         rules.add(new Fields()
                 .and("source_matchers", source)
                 .and("target_matchers", target)
-                .and("equal", equal));
+                .and("equal", List.copyOf(equal)));
     }
 }

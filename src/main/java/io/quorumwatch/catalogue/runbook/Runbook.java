@@ -172,6 +172,13 @@ public final class Runbook {
         return dataAtRisk.contains(condition);
     }
 
+    /** Whether a page reports the condition as a risk to data. */
+    public boolean threatensData(String condition) {
+        return isLossOfData(condition)
+                || condition.equals(Condition.HISTORY_DIVERGING.key())
+                || isDataAtRisk(condition);
+    }
+
     /** Whether the condition shows that committed entries are gone. A profile names its own under the cause {@code history-lost}. */
     public boolean isLossOfData(String condition) {
         CauseSpec lost = cause(Condition.HISTORY_LOST.key());

@@ -133,9 +133,9 @@ public record IncidentSummary(Incident incident, @Nullable WatchPlan plan) {
     }
 
     private boolean threatensData(String condition) {
-        return isLossOfData(condition)
-                || condition.equals(Condition.HISTORY_DIVERGING.key())
-                || (plan != null && Runbook.of(plan.catalogue()).isDataAtRisk(condition));
+        return plan == null
+                ? isLossOfData(condition) || condition.equals(Condition.HISTORY_DIVERGING.key())
+                : Runbook.of(plan.catalogue()).threatensData(condition);
     }
 
     /** Whether the condition can be the reason why a cluster that still responds may serve wrong data. */
