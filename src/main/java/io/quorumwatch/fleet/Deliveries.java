@@ -116,7 +116,7 @@ public final class Deliveries {
         Instant earlierUntil = Stream.of(OutageIdentity.values())
                 .map(each -> lastDelivery(keyOf(each)))
                 .reduce(createdAt, Instants::later);
-        shareIdentity(outage, OutageIdentity.choose(outage, earlierUntil));
+        shareIdentity(outage, OutageIdentity.choose(outage.alertStart(), earlierUntil));
     }
 
     private static String keyOf(OutageIdentity identity) {

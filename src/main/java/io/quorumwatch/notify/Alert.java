@@ -10,6 +10,7 @@ import io.quorumwatch.config.alerting.AlertLabels;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +21,9 @@ import org.jspecify.annotations.Nullable;
  * @param alias the name under which receivers know the cluster; it outlasts a rename
  * @param audience null for a webhook
  * @param outage whether it is the alert of an outage
- * @param outageStart the time that identifies that outage; null for any other alert, and for most outages of an earlier release
+ * @param start the time that identifies it at a pager. Null at other receivers, for a warning at Alertmanager, and if an earlier release
+ *     opened it without one
+ * @param keyLabels the cluster's labels when it got that time. They are part of its identity; null if an earlier release opened it
  * @param faultStart when the latest further fault began, for a receiver that notifies only of new labels; null while there is only the first
  * @param episodeLabel whether it has the Alertmanager label {@code alert_episode}, which an alert of an earlier release lacks
  * @param content the incident, reduced to the conditions that this alert reports; resolved if the alert should be closed
@@ -34,7 +37,8 @@ public record Alert(
         String alias,
         @Nullable Audience audience,
         boolean outage,
-        @Nullable Instant outageStart,
+        @JsonProperty("outage_start") @Nullable Instant start,
+        @Nullable Map<String, String> keyLabels,
         @Nullable Instant faultStart,
         boolean episodeLabel,
         Incident content,
@@ -54,6 +58,7 @@ public record Alert(
                 channel.outage(),
                 null,
                 null,
+                null,
                 false,
                 content,
                 context.labels(),
@@ -66,6 +71,11 @@ public record Alert(
 
     public Channel channel() {
         return new Channel(audience, outage);
+    }
+
+    /** Returns its {@link #start} as the fleet's receipts have it, which is the epoch for none. */
+    public Instant timeInKey() {
+        return Objects.requireNonNullElse(start, Instant.EPOCH);
     }
 
     public String cluster() {
@@ -97,8 +107,12 @@ public record Alert(
         });
     }
 
-    public Alert withOutageStart(@Nullable Instant start) {
-        return copy(next -> next.outageStart = start);
+    /** Returns this alert with another identity at a pager. */
+    public Alert identifiedBy(@Nullable Instant time, @Nullable Map<String, String> clusterLabels) {
+        return copy(next -> {
+            next.start = time;
+            next.keyLabels = clusterLabels;
+        });
     }
 
     public Alert withFaultStart(@Nullable Instant start) {
@@ -153,7 +167,8 @@ public record Alert(
                 alias,
                 audience,
                 outage,
-                copy.outageStart,
+                copy.start,
+                copy.keyLabels,
                 copy.faultStart,
                 copy.episodeLabel,
                 copy.content,
@@ -168,7 +183,10 @@ public record Alert(
     /** The components that can change. */
     private final class Copy {
         @Nullable
-        Instant outageStart = Alert.this.outageStart;
+        Instant start = Alert.this.start;
+
+        @Nullable
+        Map<String, String> keyLabels = Alert.this.keyLabels;
 
         @Nullable
         Instant faultStart = Alert.this.faultStart;

@@ -48,10 +48,10 @@ public final class AlertText {
     /** Has no incident id, so that agents can agree on it even when they cannot reach each other. */
     public static String dedupKey(Alert alert) {
         Channel channel = alert.channel();
-        Instant outageStart = alert.outageStart();
+        Instant start = alert.start();
         String key = "quorumwatch/" + alert.alias() + installation(alert)
                 + (channel.equals(Channel.INCIDENT) || channel.equals(Channel.ON_CALL) ? "" : "/" + channel.key())
-                + (outageStart == null ? "" : "/" + outageStart.getEpochSecond());
+                + (start == null ? "" : "/" + start.getEpochSecond());
         String reason = alert.reasons().key();
         if (reason == null) {
             return key;
@@ -62,12 +62,18 @@ public final class AlertText {
                 : key + "/" + Signature.fingerprint(reason);
     }
 
-    /** Returns the part of the deduplication key that holds {@code notify.labels}, such as {@code /env=prod,site=eu}; empty without any. */
+    /** Returns the part of the deduplication key that tells sites apart, such as {@code /env=prod,site=eu}; empty without any label. */
     public static String installation(Alert alert) {
-        String text = alert.shared().installation().entrySet().stream()
+        String text = siteLabels(alert);
+        return text.isEmpty() ? "" : "/" + (text.length() > MAX_LABELS_IN_KEY ? Signature.fingerprint(text) : text);
+    }
+
+    private static String siteLabels(Alert alert) {
+        SortedMap<String, String> labels = new TreeMap<>(alert.shared().installation());
+        labels.putAll(Objects.requireNonNullElse(alert.keyLabels(), Map.of()));
+        return labels.entrySet().stream()
                 .map(label -> label.getKey() + "=" + URLEncoder.encode(label.getValue(), StandardCharsets.UTF_8))
                 .collect(Collectors.joining(","));
-        return text.isEmpty() ? "" : "/" + (text.length() > MAX_LABELS_IN_KEY ? Signature.fingerprint(text) : text);
     }
 
     /** The labels by which Alertmanager identifies it. */
@@ -78,10 +84,15 @@ public final class AlertText {
         labels.put("severity", alert.shared().severity(alert.severity().word()));
         labels.put("audience", Objects.requireNonNull(alert.audience()).word());
         IncidentCondition first = first(alert);
-        Instant outageStart = alert.outageStart();
+        Instant outageStart = alert.outage() ? alert.start() : null;
         if (outageStart != null) {
             labels.put(
                     "outage_start", outageStart.truncatedTo(ChronoUnit.SECONDS).toString());
+        }
+        Instant start = alert.start();
+        if (start != null && alert.keyLabels() != null) {
+            String site = siteLabels(alert);
+            labels.put("page_id", start.getEpochSecond() + (site.isEmpty() ? "" : "-" + Signature.fingerprint(site)));
         }
         Instant faultStart = alert.faultStart();
         if (faultStart != null) {
@@ -108,7 +119,7 @@ public final class AlertText {
      * wherever {@code outage}, {@code outage_start}, {@code fault_start} or {@code data_risk} does, so a silence covers no worse alert that follows.
      */
     private static String episode(Alert alert) {
-        Instant outageStart = alert.outageStart();
+        Instant outageStart = alert.outage() ? alert.start() : null;
         Instant faultStart = alert.faultStart();
         return (alert.outage() ? "outage" : "fault")
                 + (outageStart == null ? "" : "-" + outageStart.getEpochSecond())

@@ -26,7 +26,7 @@ final class CauseStatements {
     }
 
     /** Returns the statements; {@code known} are those of the latest message. */
-    static Set<String> of(Incident content, Set<String> known, ConditionLookup lookup) {
+    static Set<String> of(Incident content, Set<String> known) {
         Set<String> keys = new HashSet<>();
         for (IncidentCondition each : content.conditions()) {
             if (each.unplanned() && !each.recovering() && !content.causeOf(each).proven()) {
@@ -34,9 +34,7 @@ final class CauseStatements {
             }
         }
         for (RankedCause cause : notified(content)) {
-            // An older agent of the fleet has no headlines, and does not mark its steps.
-            boolean unmarked = cause.headline() == null && !cause.cause().equals(RankedCause.UNKNOWN);
-            if (cause.disruptive() || (unmarked && lookup.mayBeDestructive(cause.next()))) {
+            if (cause.disruptive()) {
                 disruptions(cause).map(Statement.DISRUPTIVE_STEP::key).forEach(keys::add);
             }
             if (SituationStatements.awaitsVerdict(cause.explains(), content)) {

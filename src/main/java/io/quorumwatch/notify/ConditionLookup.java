@@ -82,11 +82,6 @@ public record ConditionLookup(@Nullable WatchPlan plan, ErrorBarrier barrier) {
         return plan != null && CauseGuide.causes(plan).contains(cause);
     }
 
-    /** Whether the step could have been rendered from a remedy that can lose data. */
-    boolean mayBeDestructive(String step) {
-        return plan != null && Runbook.of(plan.catalogue()).mayBeDestructive(step);
-    }
-
     String description(IncidentCondition condition) {
         return plan == null ? "" : plan.text().description(condition.condition(), condition.subject());
     }

@@ -124,11 +124,16 @@ public final class Delivery {
 
     /** Returns a delivery for the resolution of another key that its alert has opened. */
     public Delivery furtherResolution(Alert resolved) {
-        Delivery further = new Delivery(channel + "/" + resolved.reasons().key(), resolved);
+        Delivery further = new Delivery(furtherSlot(resolved, resolved.reasons().key()), resolved);
         further.opened = true;
         further.destination = destination;
         further.retired = retired;
         return further;
+    }
+
+    /** Returns the slot of the resolution of this further key of the alert. */
+    public String furtherSlot(Alert page, @Nullable String reason) {
+        return channel + (page.start() == null ? "" : "/" + page.start()) + "/" + reason;
     }
 
     /** Returns a delivery that stays at the present destination when this one moves to another. */

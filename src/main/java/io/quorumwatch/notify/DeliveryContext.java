@@ -28,7 +28,7 @@ public final class DeliveryContext {
     private final DeliveryStore store;
     private final AgentHealth health;
     private final BiFunction<String, String, ClusterContext> contexts;
-    private final OutageIdentities identities;
+    private final AlertIdentities identities;
     private final AgentClock clock;
     private final long startNanos;
 
@@ -58,7 +58,7 @@ public final class DeliveryContext {
         this.contexts = contexts;
         this.clock = clock;
         startNanos = clock.nanos();
-        identities = new OutageIdentities(gate, clock.wall());
+        identities = new AlertIdentities(gate, clock.wall());
     }
 
     void useActivity(IncidentActivity shared) {
@@ -151,7 +151,7 @@ public final class DeliveryContext {
         return storeOutages;
     }
 
-    OutageIdentities identities() {
+    AlertIdentities identities() {
         return identities;
     }
 

@@ -96,11 +96,10 @@ final class DeliveryFile {
             gap |= damaged;
             damaged = !apply(line, found);
         }
-        boolean emptied = content.length == 0;
-        if (gap || damaged || emptied || content[content.length - 1] != '\n') {
+        if (gap || damaged || content.length == 0 || content[content.length - 1] != '\n') {
             file.markDamaged();
         }
-        return new DeliveryStore.Content(List.copyOf(found.values()), gap || Files.notExists(marker), emptied);
+        return new DeliveryStore.Content(List.copyOf(found.values()), gap || Files.notExists(marker));
     }
 
     private boolean apply(String text, Map<List<String>, StoredAlert> found) throws IOException {
@@ -122,6 +121,8 @@ final class DeliveryFile {
                     stored.putIfAbsent("episode_label", stored.booleanNode(false));
                     // Nor do those up to 0.13.0 write this one.
                     stored.putIfAbsent("reasons", MAPPER.valueToTree(PageReasons.NONE));
+                    // Nor do those up to 0.15.0 write this one.
+                    stored.putIfAbsent("key_labels", stored.nullNode());
                 }
                 if (json instanceof ObjectNode line) {
                     // Releases up to 0.10.0 do not write this field.

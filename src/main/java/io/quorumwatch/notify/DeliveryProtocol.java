@@ -4,7 +4,6 @@ import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +17,8 @@ public interface DeliveryProtocol {
         return alert;
     }
 
-    /** Returns the {@link Alert#outageStart} of an outage that a release before 0.10.0 reported first. */
-    default @Nullable Instant legacyOutageStart(LegacyOutage legacy) {
-        return null;
-    }
-
     /** Whether the receiver needs this channel's state after the agent has failed to record what it sent. */
     boolean needsUnrecordedState(String alias, Channel channel);
-
-    /** Resolves every further key that the alert of this incident can have had, after the record of its deliveries was lost. */
-    default void resolveUnrecordedKeys(Alert assumed, AlertRules rules) {}
 
     /** Whether a page that has ended is still {@linkplain UndeliveredPages sent as firing}, because its resolution would reach nobody. */
     boolean sendsEndedPages();

@@ -25,9 +25,8 @@ interface DeliveryStore {
      * What an earlier run has left.
      *
      * @param incomplete whether it may have sent notifications that it could not record
-     * @param emptied whether the file has lost all that it recorded
      */
-    record Content(Collection<StoredAlert> alerts, boolean incomplete, boolean emptied) {}
+    record Content(Collection<StoredAlert> alerts, boolean incomplete) {}
 
     void put(StoredAlert alert);
 

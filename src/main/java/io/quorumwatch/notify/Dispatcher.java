@@ -138,7 +138,7 @@ final class Dispatcher {
         Stream.concat(journal.resolved().stream(), incidents.stream())
                 .sorted(Comparator.comparing(Incident::at))
                 .forEach(this::noteOutage);
-        unrecorded.restore(stored, incidents);
+        unrecorded.restore(stored);
         if (unrecorded.mayExist()) {
             // The alert about the unwritable disk is the likeliest to have no record.
             unconfirmed.put(agent.alias(), ClusterConfig.AGENT);
@@ -189,7 +189,10 @@ final class Dispatcher {
             unrecorded.start(plans.keySet());
         }
         shared.identities()
-                .retain(alias -> plans.containsKey(alias) || open.isOpen(alias) || unconfirmed.containsKey(alias));
+                .retain(alias -> plans.containsKey(alias)
+                        || alias.equals(agent.alias())
+                        || open.isOpen(alias)
+                        || unconfirmed.containsKey(alias));
         for (Change change : open.all()) {
             WatchPlan plan = plans.get(change.incident().watched());
             if (plan != null && !plan.equals(before.get(plan.watched()))) {
@@ -308,7 +311,7 @@ final class Dispatcher {
         Incident none = UnrecordedAlerts.noIncident(cluster, now(), own ? agent.endRestored() : ofCluster);
         if (own && unrecorded.mayExist() && alias.equals(agent.alias())) {
             receivers.forEach((receiver, sender) ->
-                    sender.reconciler().assumeOpen(none, context(alias, cluster), List.of(Channel.ON_CALL)));
+                    sender.reconciler().assumeUnrecorded(none, context(alias, cluster), List.of(Channel.ON_CALL)));
         }
         apply(new Change(alias, none), 0);
         return true;

@@ -95,9 +95,7 @@ record NewsRule(
         made.add(TYPED);
         made.addAll(lookup.summarize(
                 content,
-                summary -> forPeople
-                        ? SituationStatements.of(summary, known, lookup)
-                        : CauseStatements.of(content, known, lookup),
+                summary -> forPeople ? SituationStatements.of(summary, known) : CauseStatements.of(content, known),
                 Set::of));
         return made;
     }

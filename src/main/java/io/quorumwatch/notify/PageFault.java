@@ -4,7 +4,6 @@ import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Impact;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.state.link.Link;
 import java.util.Comparator;
@@ -138,20 +137,6 @@ public record PageFault(
                 .filter(key -> !reasons.hasTriggered(key))
                 .findFirst()
                 .orElse(null);
-    }
-
-    /** Returns every key that it can have opened, whichever of its members was news. */
-    public Stream<String> possibleKeys() {
-        Stream<String> ofMembers = causes.stream()
-                .flatMap(cause -> cause.subjects().stream())
-                .filter(member -> concerns(condition, member))
-                .map(this::keyOf);
-        return Stream.concat(Stream.of(ownKey()), ofMembers).distinct();
-    }
-
-    /** Whether it pages, and does not merely restate the incident's outage, which is null if it has had none. */
-    public boolean pagesBeside(@Nullable Outage outage, ConditionLookup lookup) {
-        return pages() && (outage == null || !lookup.meansOutage(condition));
     }
 
     /** Whether the page has reported its condition, on any member. */

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * What a page has woken a person for, and the deduplication keys that it has opened beside its first. Such a key ends with
  * {@code CONDITION} or {@code CONDITION/MEMBER}, and only that end is kept here.
  *
- * <p>A key has no time, because independent agents would not agree on one. Those that see the reasons in the same order use the same keys. A fleet
- * shares each key as a receipt, so that any agent can resolve it.
+ * <p>Such a key has the time of the page's first, so agents that agree on that and see the reasons in the same order use the same keys. A
+ * fleet shares each key as a receipt, so that any agent can resolve it.
  *
  * @param sent the {@linkplain PageFault#traits traits} of the faults that were reported, and the keys that were triggered; empty until the
  *     first trigger may have arrived
@@ -37,17 +37,6 @@ public record PageReasons(
     /** Whether this key, or the first if it is null, has woken the person. */
     public boolean hasTriggered(@Nullable String candidate) {
         return candidate == null ? !sent.isEmpty() : sent.contains(TRIGGERED + candidate);
-    }
-
-    /** Returns the key of the risk to data that has opened the page during an outage, or null if the first key has opened it. */
-    public @Nullable String openingKey() {
-        if (sent.contains(TRIGGERED)) {
-            return null;
-        }
-        return keys.stream()
-                .filter(each -> hasTriggered(each) && risks().contains(each.split("/", 2)[0]))
-                .findFirst()
-                .orElse(null);
     }
 
     /** Whether the next trigger opens a further alert. */
@@ -123,17 +112,5 @@ public record PageReasons(
 
     public PageReasons sendingUnder(@Nullable String next) {
         return new PageReasons(sent, listing(next).keys(), next);
-    }
-
-    /** Returns the state of the next page, which must still resolve these keys. */
-    public PageReasons forgetting() {
-        return new PageReasons(Set.of(), keys, null);
-    }
-
-    /** Returns the state once the further keys have resolutions of their own. */
-    public PageReasons withoutKeys() {
-        Set<String> triggers = keys.stream().map(each -> TRIGGERED + each).collect(Collectors.toSet());
-        return new PageReasons(
-                sent.stream().filter(each -> !triggers.contains(each)).collect(Collectors.toSet()), List.of(), null);
     }
 }

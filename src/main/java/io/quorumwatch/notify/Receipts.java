@@ -110,11 +110,6 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
                 .toList();
     }
 
-    /** Whether the fleet has resolved the alert's channel since this state of it. */
-    public boolean isResolvedSince(Alert alert) {
-        return !lastMark(alert, RESOLVED).isBefore(alert.content().at());
-    }
-
     public boolean hasMark(Alert alert, String name, Instant time) {
         return gate.hasReceipt(alert.cluster(), receiver.id() + key(alert.channel(), name), time);
     }

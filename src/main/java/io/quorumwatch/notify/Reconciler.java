@@ -2,7 +2,6 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.Outage;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -50,7 +49,14 @@ final class Reconciler {
         protocol.updated(rules);
     }
 
-    /** Adds alerts that may be open at the receiver without a record, so that the next update resolves or repeats them. */
+    /** Assumes that alerts without a record are open. PagerDuty is left out, because only the record has an alert's key. */
+    void assumeUnrecorded(Incident incident, ClusterContext context, List<Channel> audiences) {
+        if (receiver.role() != ReceiverRole.PAGER) {
+            assumeOpen(incident, context, audiences);
+        }
+    }
+
+    /** Adds alerts that may be open at the receiver, so that the next update resolves or repeats them. */
     void assumeOpen(Incident incident, ClusterContext context, List<Channel> audiences) {
         AlertRules rules = new AlertRules(receiver, incident, context, false, null);
         for (Channel each : audiences) {
@@ -61,17 +67,6 @@ final class Reconciler {
                     && receiver.routes(
                             incident.watched(), context.allLabels(), Objects.requireNonNull(each.audience()))) {
                 table.addOpened(slot, rules.adopt(channel, incident.severity(), incident.openedAt()));
-            }
-        }
-    }
-
-    /** Resolves what the receiver may still have of an incident that has stopped paging, and whose deliveries are not on record. */
-    void resolveUnrecordedKeys(Incident restored, ClusterContext context) {
-        AlertRules rules = new AlertRules(receiver, restored, context, false, null);
-        for (Channel channel : channels) {
-            if (channel.audience() != null
-                    && receiver.routes(restored.watched(), context.allLabels(), channel.audience())) {
-                protocol.resolveUnrecordedKeys(rules.adopt(channel, restored.severity(), restored.openedAt()), rules);
             }
         }
     }
@@ -87,8 +82,9 @@ final class Reconciler {
         Receipts.Receipt sent =
                 openAlert(table.get(alias, slot)) == null ? receipts.open(rules.incident(), channel) : null;
         if (sent != null && isUnknownHere(sent, alias, channel, slot)) {
-            Alert alert = rules.adopt(channel, sent.severity(), sent.at());
-            table.addOpened(slot, protocol.adopt(identified(alert, rules, null)));
+            Alert alert =
+                    shared.identities().withTimeOfFleet(rules.adopt(channel, sent.severity(), sent.at()), receipts);
+            table.addOpened(slot, AlertIdentities.withLabelsOfFleet(protocol.adopt(alert), receipts));
         }
     }
 
@@ -117,8 +113,9 @@ final class Reconciler {
                         delivery, next, rules.context().conditions(), () -> update(incident, rules.context(), 0))) {
             return;
         }
+        next = shared.identities().identify(openAlert(delivery), next, receipts);
         if (!next.resolved()) {
-            next = protocol.prepare(delivery, identified(next, rules, openAlert(delivery)));
+            next = protocol.prepare(delivery, next);
         }
         if (delivery == null) {
             delivery = table.create(slot, next);
@@ -141,28 +138,6 @@ final class Reconciler {
                 && !next.resolved()
                 && (next.severity().pages() || !delivery.hasWaitingNews())
                 && receipts.contradict(delivery.alert, incident);
-    }
-
-    /** Returns an outage alert with the identity of its outage, and any other alert unchanged. */
-    private Alert identified(Alert alert, AlertRules rules, @Nullable Alert open) {
-        Outage outage = alert.outage() ? Outage.of(rules.incident()) : null;
-        if (outage == null) {
-            return alert;
-        }
-        Instant time = shared.identities()
-                .identify(alert.alias(), alert.cluster(), outage)
-                .timeOf(outage);
-        return alert.withOutageStart(time != null ? time : legacyOutageStart(rules, open));
-    }
-
-    /** An open alert keeps its identity until the outage's own changes, so that an upgrade wakes nobody. */
-    private @Nullable Instant legacyOutageStart(AlertRules rules, @Nullable Alert open) {
-        Instant start = protocol.legacyOutageStart(new LegacyOutage(rules.incident()));
-        if (open == null) {
-            return start;
-        }
-        boolean unchanged = Objects.equals(start, protocol.legacyOutageStart(new LegacyOutage(open.content())));
-        return unchanged ? open.outageStart() : start;
     }
 
     /** Releases before 0.5.0 stored an outage as part of the on-call alert. It stays in the alert in which it began. */

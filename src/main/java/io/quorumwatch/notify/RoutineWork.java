@@ -114,7 +114,6 @@ final class RoutineWork {
     /** Returns the statements that only people get: who is absent or absent again, what outlasts them, and which of the given ones are routine. */
     Set<String> statements(Set<String> made) {
         Set<String> keys = new HashSet<>();
-        // An older agent of the fleet does not say whether the cluster serves.
         if (content.impact() == null || Outages.pages(content)) {
             return keys;
         }

@@ -163,7 +163,7 @@ public abstract class SequentialProtocol implements DeliveryProtocol {
         return table.of(alert.alias()).stream()
                 .filter(each -> !delivery.retired && !each.retired && each.alert.resolved())
                 .filter(each -> each.alert.channel().equals(alert.channel())
-                        && Objects.equals(each.alert.outageStart(), alert.outageStart())
+                        && Objects.equals(each.alert.start(), alert.start())
                         && Objects.equals(
                                 each.alert.reasons().key(), alert.reasons().key()))
                 .filter(each -> each.alert.content().at().isBefore(end))

@@ -40,7 +40,7 @@ final class SituationStatements {
      *
      * @param known those of the latest message
      */
-    static Set<String> of(IncidentSummary summary, Set<String> known, ConditionLookup lookup) {
+    static Set<String> of(IncidentSummary summary, Set<String> known) {
         Set<String> keys = new HashSet<>();
         List<Situation> situations = Situation.of(summary.incident());
         List<IncidentCondition> notified =
@@ -76,10 +76,6 @@ final class SituationStatements {
                 .filter(member -> absent.contains(member) && leading.explains().contains(Condition.MEMBER_DOWN.key()))
                 .map(Statement.AWAITED::key)
                 .forEach(keys::add);
-        // An agent before 0.6.0 does not mark its steps.
-        if (leading.firstStep() == null && leading.title() == null && lookup.mayBeDestructive(leading.next())) {
-            keys.add(Statement.DISRUPTIVE_STEP.key(leading.cause()));
-        }
         summary.dataConditions().map(Statement.DATA::key).forEach(keys::add);
         if (new MessageComposer(summary).showsNoFault()) {
             keys.add(Statement.NO_FAULT.key(""));

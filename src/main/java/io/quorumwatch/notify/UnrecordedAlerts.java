@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Ends the alerts that an earlier run may have sent, although the {@link DeliveryStore} has no record of them. Confined to one context. */
+/** Ends the alerts that an earlier run may have sent to chat, mail or a webhook, although the {@link DeliveryStore} has no record of them. Confined to one context. */
 final class UnrecordedAlerts {
 
     private final Receivers receivers;
@@ -36,9 +36,6 @@ final class UnrecordedAlerts {
 
     /** The clusters that may have alerts without a record. */
     private final Set<String> clusters = new HashSet<>();
-
-    /** The restored incidents that have paged under keys that are not on record. */
-    private final List<Incident> pages = new ArrayList<>();
 
     private Remembered upgrade = Remembered.NOTHING;
     private boolean incomplete;
@@ -69,15 +66,8 @@ final class UnrecordedAlerts {
         upgrade = journal;
     }
 
-    /** Takes the incidents that the journal has restored. Without any record they are sent again, so only their earlier keys are in doubt. */
-    void restore(DeliveryStore.@Nullable Content stored, List<Incident> incidents) {
+    void restore(DeliveryStore.@Nullable Content stored) {
         incomplete = stored != null && stored.incomplete();
-        if (stored == null || stored.emptied() || incomplete) {
-            incidents.stream()
-                    .filter(incident -> incident.conditions().stream()
-                            .anyMatch(each -> each.severity().pages()))
-                    .forEach(pages::add);
-        }
     }
 
     /** Whether the earlier run's record is incomplete. */
@@ -96,7 +86,6 @@ final class UnrecordedAlerts {
     /** Settles each cluster whose state is known by now. Call it only once the restored incidents have been evaluated again. */
     void settle(Map<String, WatchPlan> plans) {
         clusters.removeIf(cluster -> reconcile(cluster, plans.get(cluster)));
-        pages.removeIf(paged -> resolveKeys(paged, plans.containsKey(paged.watched())));
     }
 
     /** Sends the cluster's state to receivers that may have an unrecorded alert. Connected agents have their own records. */
@@ -114,28 +103,9 @@ final class UnrecordedAlerts {
         List<Channel> channels =
                 ConditionLookup.audiencesOf(plan).map(Channel::of).toList();
         ClusterContext context = contexts.apply(change.alias(), cluster);
-        receivers.forEach((receiver, sender) -> sender.reconciler().assumeOpen(change.incident(), context, channels));
+        receivers.forEach(
+                (receiver, sender) -> sender.reconciler().assumeUnrecorded(change.incident(), context, channels));
         apply.accept(change);
-        return true;
-    }
-
-    /** Waits until the cluster serves and nothing of it pages, because a later page may use the same keys. Returns whether that is settled. */
-    private boolean resolveKeys(Incident paged, boolean watched) {
-        String cluster = paged.watched();
-        if (!shared.gate().isAlone()) {
-            return true;
-        }
-        // A renamed cluster keeps its alias, and with it its keys.
-        boolean paging = open.all().stream()
-                .filter(each -> each.alias().equals(cluster)
-                        || each.incident().watched().equals(cluster))
-                .anyMatch(each -> each.incident().severity().pages());
-        boolean over = watched ? health.serves(cluster) : !health.awaitsClusters();
-        if (!over || paging) {
-            return false;
-        }
-        ClusterContext context = contexts.apply(cluster, cluster);
-        receivers.forEach((receiver, sender) -> sender.reconciler().resolveUnrecordedKeys(paged, context));
         return true;
     }
 

@@ -15,7 +15,7 @@
  * <p>A receiver can accept a page and still wake nobody. Three rules prevent that, and each prefers a duplicate to a lost page:
  *
  * <ul>
- *   <li>Every outage has an identity of its own, which {@code OutageIdentity} chooses.
+ *   <li>Every page has an identity of its own, which {@code AlertIdentities} chooses.
  *   <li>An open page is repeated: see {@code Repeats} and {@code AlertmanagerProtocol}.
  *   <li>No hold is without a limit. {@code DeliveryHolds} lists them.
  * </ul>

@@ -9,9 +9,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.HeldBackBy;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.catalogue.runbook.Remedy;
-import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.config.ReceiverConfig;
 import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.config.alerting.ReceiverMatch;
@@ -162,11 +161,13 @@ class AlertChangesTest {
     void pagerDutyGetsOneAlertPerAudience() {
         fire(OUTAGE, BREACH);
         assertThat(world.pagerDuty.open())
-                .extracting(Message::key)
-                .containsExactly("a quorumwatch/kv", "a quorumwatch/kv/security");
+                .extracting(Message::keyForm)
+                .containsExactly("a quorumwatch/kv/TIME", "a quorumwatch/kv/security/TIME");
 
         fire(BREACH);
-        assertThat(world.pagerDuty.open()).extracting(Message::key).containsExactly("a quorumwatch/kv/security");
+        assertThat(world.pagerDuty.open())
+                .extracting(Message::keyForm)
+                .containsExactly("a quorumwatch/kv/security/TIME");
         assertThat(world.slack.last().json().encode()).contains("Resolved: kv", "still open");
     }
 
@@ -205,14 +206,26 @@ class AlertChangesTest {
 
     @Test
     void aDestructiveStepIsWithdrawnAtOnce() {
-        String destructive = Runbook.of(Simulation.plan("kv", Map.of()).catalogue()).remedies().values().stream()
-                .flatMap(List::stream)
-                .filter(Remedy::destructive)
-                .findFirst()
-                .orElseThrow()
-                .template();
-        for (String step : List.of(destructive, "Wait.", destructive, "Wait.")) {
-            world.diagnose("kv", Trouble.cause("data-corrupted", step), OUTAGE);
+        RankedCause harmless = Trouble.cause("data-corrupted", "Wait.");
+        List<String> none = List.of();
+        RankedCause destructive = new RankedCause(
+                harmless.cause(),
+                harmless.likelihood(),
+                harmless.subjects(),
+                harmless.supporting(),
+                none,
+                none,
+                "Delete the data of m2.",
+                none,
+                false,
+                null,
+                true,
+                false,
+                none,
+                true,
+                null);
+        for (RankedCause cause : List.of(destructive, harmless, destructive, harmless)) {
+            world.diagnose("kv", cause, OUTAGE);
             world.advance(5);
         }
 
@@ -289,7 +302,7 @@ class AlertChangesTest {
         assertThat(world.pagerDuty.open()).hasSize(2);
 
         recover();
-        assertThat(world.pagerDuty.open()).extracting(Message::key).containsExactly("a quorumwatch/kv");
+        assertThat(world.pagerDuty.open()).extracting(Message::keyForm).containsExactly("a quorumwatch/kv/TIME");
     }
 
     @Test
@@ -313,8 +326,8 @@ class AlertChangesTest {
         world.pagerDuty.routingKey = "b".repeat(32);
         world.advance(120);
         assertThat(world.pagerDuty.open())
-                .extracting(Message::key)
-                .containsExactly("a quorumwatch/kv", "b quorumwatch/kv");
+                .extracting(Message::keyForm)
+                .containsExactly("a quorumwatch/kv/TIME", "b quorumwatch/kv/TIME");
 
         recover();
         assertNothingIsOpen();

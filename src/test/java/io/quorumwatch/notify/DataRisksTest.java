@@ -73,7 +73,6 @@ class DataRisksTest {
         assertAllResolve();
     }
 
-    /** Release 0.14.0 resolves only the further keys of an alert that is not an outage. */
     @Test
     void eachRiskInAnOutageGetsAKeyOfOnCallsAlert() {
         fire(DOWN);
@@ -82,9 +81,11 @@ class DataRisksTest {
 
         assertWakeUps(3);
         assertThat(world.pagerDuty.open())
-                .extracting(Message::key)
-                .filteredOn(key -> !key.matches("a quorumwatch/kv/outage/\\d+"))
-                .containsExactlyInAnyOrder("a quorumwatch/kv/history-lost", "a quorumwatch/kv/corruption-alarm");
+                .extracting(Message::keyForm)
+                .containsExactlyInAnyOrder(
+                        "a quorumwatch/kv/outage/TIME",
+                        "a quorumwatch/kv/TIME",
+                        "a quorumwatch/kv/TIME/corruption-alarm");
         assertAllResolve();
     }
 
@@ -144,9 +145,9 @@ class DataRisksTest {
         fleet.advance(60);
 
         assertThat(fleet.pagerDuty.open())
-                .extracting(Message::key)
-                .contains("a quorumwatch/kv", "a quorumwatch/kv/history-lost")
-                .doesNotContain("a quorumwatch/kv/corruption-alarm");
+                .extracting(Message::keyForm)
+                .contains("a quorumwatch/kv/TIME", "a quorumwatch/kv/TIME/history-lost")
+                .doesNotContain("a quorumwatch/kv/TIME/corruption-alarm");
     }
 
     @Test
@@ -199,23 +200,6 @@ class DataRisksTest {
         assertThat(world.alertmanager.open())
                 .extracting(DataRisksTest::dataRisk)
                 .containsExactlyInAnyOrder("", "history-lost");
-    }
-
-    @Test
-    void anUpgradeKeepsTheLabelsOfAnOpenPageUntilThereIsANewRisk() {
-        fire(CORRUPTED);
-        world.kill(world.agent());
-        forgetReasons();
-        world.start(world.agent());
-        world.advance(300);
-        assertThat(world.alertmanager.open())
-                .extracting(DataRisksTest::dataRisk)
-                .containsExactly("");
-
-        fire(CORRUPTED, LOST);
-        assertThat(world.alertmanager.open())
-                .extracting(DataRisksTest::dataRisk)
-                .containsExactly("corruption-alarm,history-lost");
     }
 
     /** The signs have different pending periods, as in the recording raft/reset-peers. One that returns keeps its first start. */

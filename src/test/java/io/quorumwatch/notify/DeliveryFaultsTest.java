@@ -124,8 +124,13 @@ class DeliveryFaultsTest {
         world.advance(1200);
 
         assertThat(aboutClusters(world.webhook)).containsExactly("kv resolved", "kv page");
-        assertThat(List.of(world.alertmanager, world.slack, world.pagerDuty))
-                .allSatisfy(each -> assertThat(aboutClusters(each)).containsOnly("kv page"));
+        assertThat(aboutClusters(world.slack)).containsOnly("kv page");
+        assertThat(List.of(world.alertmanager, world.pagerDuty))
+                .allSatisfy(each -> assertThat(each.open())
+                        .filteredOn(open -> open.cluster().equals("kv"))
+                        .extracting(ModelReceiver.Message::key)
+                        .hasSize(1)
+                        .doesNotContain(each.messages.get(0).key()));
     }
 
     @Test
@@ -158,7 +163,10 @@ class DeliveryFaultsTest {
         world.advance(40);
 
         assertThat(aboutClusters(world.webhook)).containsExactly("kv resolved", "kv page");
-        assertThat(aboutClusters(world.pagerDuty)).containsExactly("kv page");
+        assertThat(aboutClusters(world.pagerDuty)).containsExactly("kv page", "kv resolved");
+        assertThat(world.pagerDuty.open())
+                .extracting(ModelReceiver.Message::cluster)
+                .containsOnlyOnce("kv");
     }
 
     @Test
@@ -269,7 +277,10 @@ class DeliveryFaultsTest {
 
         assertThat(world.receivers)
                 .allSatisfy(each -> assertThat(aboutClusters(each)).allMatch(message -> message.endsWith("resolved")));
-        assertThat(world.pagerDuty.open()).isEmpty();
+        // The key of that page is on no record.
+        assertThat(world.pagerDuty.open())
+                .extracting(ModelReceiver.Message::cluster)
+                .containsExactly("lab");
         assertThat(world.slack.open()).isEmpty();
         assertThat(world.webhook.messages.subList(world.webhook.messages.size() - 3, world.webhook.messages.size()))
                 .extracting(Message::toString)

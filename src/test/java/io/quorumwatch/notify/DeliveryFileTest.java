@@ -71,7 +71,7 @@ class DeliveryFileTest {
         put(file, alert("kv", 1));
         file.write(Map.of(alert("lab", 0).key(), Optional.empty()));
 
-        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), false, false));
+        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), false));
         assertThat(path()).content().doesNotContain("s3cret");
     }
 
@@ -124,7 +124,7 @@ class DeliveryFileTest {
         put(file, alert("kv", 1));
         Files.writeString(path(), tail, StandardOpenOption.APPEND);
 
-        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), incomplete, false));
+        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1)), incomplete));
     }
 
     @Test
@@ -132,7 +132,7 @@ class DeliveryFileTest {
         put(opened(), alert("kv", 1));
         Files.writeString(path(), "");
 
-        assertThat(reopen()).isEqualTo(new Content(List.of(), false, true));
+        assertThat(reopen()).isEqualTo(new Content(List.of(), false));
     }
 
     @Test
@@ -147,7 +147,7 @@ class DeliveryFileTest {
 
         Files.delete(obstacle);
         file.write(Map.of());
-        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1), alert("lab", 1)), false, false));
+        assertThat(reopen()).isEqualTo(new Content(List.of(alert("kv", 1), alert("lab", 1)), false));
         Files.delete(directory.resolve(DeliveryFile.MARKER));
         assertThat(reopen().incomplete()).isTrue();
     }

@@ -90,7 +90,8 @@ class FleetDeliveryTest {
         world.start(world.agent());
         world.advance(120);
 
-        assertThat(world.pagerDuty.news()).containsOnly("kv page");
+        assertThat(world.pagerDuty.news()).containsExactly("kv page", "kv page", "kv resolved");
+        assertThat(world.pagerDuty.open()).containsExactly(world.pagerDuty.messages.get(1));
     }
 
     @Test
@@ -182,8 +183,11 @@ class FleetDeliveryTest {
         world.agent().dispatcher().update(open);
         world.advance(120);
 
-        assertThat(world.receivers).allSatisfy(each -> assertThat(each.news()).doesNotContain("kv resolved"));
-        assertThat(world.pagerDuty.open()).hasSize(1);
+        assertThat(List.of(world.alertmanager, world.webhook, world.slack))
+                .allSatisfy(each -> assertThat(each.news()).doesNotContain("kv resolved"));
+        assertThat(world.pagerDuty.open())
+                .extracting(ModelReceiver.Message::key)
+                .containsExactly(world.pagerDuty.messages.get(0).key());
     }
 
     @Test

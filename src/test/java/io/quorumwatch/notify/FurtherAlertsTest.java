@@ -20,8 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A new reason for an open page wakes a person who has acknowledged that page in PagerDuty. */
 class FurtherAlertsTest {
 
-    private static final String FIRST = "quorumwatch/kv";
-    private static final String SECOND = "quorumwatch/kv/crash-loop/m1";
+    private static final String FIRST = "a quorumwatch/kv/TIME";
+    private static final String SECOND = FIRST + "/crash-loop/m1";
 
     private static final IncidentCondition M2_CRASHES = page("crash-loop", "m2");
     private static final IncidentCondition M1_CRASHES = page("crash-loop", "m1");
@@ -57,9 +57,7 @@ class FurtherAlertsTest {
     }
 
     private List<String> openKeys() {
-        return world.pagerDuty.open().stream()
-                .map(each -> each.json().getString("dedup_key"))
-                .toList();
+        return world.pagerDuty.open().stream().map(Message::keyForm).toList();
     }
 
     private void assertAllResolve() {
@@ -245,7 +243,8 @@ class FurtherAlertsTest {
         world.pagerDuty.mode = Mode.WORKS;
         world.advance(60);
 
-        assertThat(openKeys()).containsExactly(FIRST, SECOND);
+        assertThat(openKeys()).containsExactly(FIRST);
+        assertThat(person.byPagerDuty).hasSize(2);
     }
 
     @ParameterizedTest
@@ -292,7 +291,9 @@ class FurtherAlertsTest {
         crash(M2_CRASHES);
         crash(M2_CRASHES, page("crash-loop", "m".repeat(250)));
 
-        assertThat(openKeys()).hasSize(2).allMatch(key -> key.length() <= 255);
+        assertThat(world.pagerDuty.open())
+                .hasSize(2)
+                .allMatch(each -> each.json().getString("dedup_key").length() <= 255);
     }
 
     @Test
@@ -307,8 +308,10 @@ class FurtherAlertsTest {
 
         assertThat(world.pagerDuty.open())
                 .filteredOn(each -> each.cluster().equals("agent"))
-                .map(Message::key)
-                .containsExactly("a quorumwatch/agent/a0", "a quorumwatch/agent/a0/notifier-failing/alertmanager.test");
+                .map(Message::keyForm)
+                .containsExactly(
+                        "a quorumwatch/agent/a0/TIME",
+                        "a quorumwatch/agent/a0/TIME/notifier-failing/alertmanager.test");
         world.agent().staleClusters = 0;
         world.alertmanager.mode = Mode.WORKS;
         world.advance(120);

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Severity;
-import io.quorumwatch.incident.journal.Remembered;
-import io.quorumwatch.incident.journal.Untold;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -77,17 +74,18 @@ class MissingDeliveriesTest {
     }
 
     @Test
-    void afterAnEmptiedFileARepairedFaultIsOnlyResolved() {
+    void afterAnEmptiedFileARepairedFaultSendsNoPageAndGuessesNoKey() {
         world.fire("kv", PAGE);
         world.advance(30);
         assertThat(world.pagerDuty.news()).containsExactly("kv page");
+
         restartWithEmptiedFile();
         world.advance(5);
         world.recover("kv");
         world.advance(120);
 
         assertThat(world.pagerDuty.news()).doesNotContain("kv page");
-        assertThat(world.pagerDuty.open()).isEmpty();
+        assertThat(world.pagerDuty.open()).containsExactly(world.pagerDuty.messages.get(0));
     }
 
     @Test
@@ -109,37 +107,9 @@ class MissingDeliveriesTest {
         assertThat(world.pagerDuty.open()).hasSize(1);
     }
 
-    @Test
-    void anOutageAloneDoesNotResolveTheKeyOfAnotherPage() {
-        restartWith(OUTAGE);
-        world.advance(100);
-        world.recover("kv");
-        world.advance(120);
-
-        assertThat(world.pagerDuty.open()).isEmpty();
-        assertThat(world.pagerDuty.messages)
-                .isNotEmpty()
-                .noneMatch(message -> message.key().endsWith("/kv"));
-    }
-
-    @Test
-    void thePageOfARemovedClusterIsResolved() {
-        world.fire("kv", PAGE);
-        world.advance(30);
-        assertThat(world.pagerDuty.open()).hasSize(1);
-        world.kill(world.agent());
-        world.agent().emptyDeliveries();
-        Remembered journal = world.journal(Untold.NOTHING, List.of());
-        world.unwatch("kv");
-        world.agent().start(journal, false);
-        world.advance(300);
-
-        assertThat(world.pagerDuty.open()).isEmpty();
-    }
-
     private void restartWithEmptiedFile() {
         world.kill(world.agent());
-        world.agent().emptyDeliveries();
+        world.agent().wipe();
         world.start(world.agent());
     }
 

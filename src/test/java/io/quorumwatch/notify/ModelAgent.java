@@ -46,13 +46,12 @@ final class ModelAgent implements LocalMonitor {
     private Instant stoppedAt;
     private Instant outagePublishedAt = Instant.MIN;
 
-    /** Creates it with an empty state directory; with an earlier version, it sends the keys and labels of that release. */
+    /** Creates it with an empty state directory. It reports this version to its fleet. */
     ModelAgent(PagingWorld world, SimulatedAgent notifier, String version) {
         this.world = world;
         this.notifier = notifier;
         this.version = version;
         world.simulation.plans().forEach(plan -> plans.put(plan.watched(), plan));
-        notifier.link.resetsKeys = version.equals("0.8.0");
         notifier.servesLocally = this::serves;
         notifier.scrapesFailedSince = (cluster, time) ->
                 watches.containsKey(cluster) && watches.get(cluster).isUnseenAfter(time);
@@ -113,7 +112,6 @@ final class ModelAgent implements LocalMonitor {
     void loseState() {
         journal.clear();
         var unused = notifier.loseState();
-        notifier.link.forgetKeys();
     }
 
     void pause(boolean paused) {

@@ -1,21 +1,16 @@
 package io.quorumwatch.notify;
 
-import io.quorumwatch.config.ReceiverConfig.Kind;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
 import io.quorumwatch.notify.Transport.Response;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The network between one {@link SimulatedAgent} and its receivers. A request that has left arrives, even if the agent dies. */
 final class ModelLink {
@@ -41,15 +36,11 @@ final class ModelLink {
     /** Decides for each new connection whether it is reset. */
     Predicate<ModelReceiver> resetsConnection = receiver -> false;
 
-    /** Whether the agent resolves a key before its first trigger, as 0.8.0 does. */
-    boolean resetsKeys;
-
     /** How many requests to each receiver have failed. */
     final Map<ModelReceiver, Integer> failures = new HashMap<>();
 
     private final Simulation world;
     private final SimulatedAgent agent;
-    private final Set<String> knownKeys = new HashSet<>();
 
     /** When each receiver responded again after a timeout or a reset; {@link Instant#MAX} if it has not. */
     private final Map<ModelReceiver, Instant> respondedAgainAt = new HashMap<>();
@@ -57,10 +48,6 @@ final class ModelLink {
     ModelLink(Simulation world, SimulatedAgent agent) {
         this.world = world;
         this.agent = agent;
-    }
-
-    void forgetKeys() {
-        knownKeys.clear();
     }
 
     /** Whether the agent could reach the receiver, but it was failing to respond at or after this time. */
@@ -74,35 +61,10 @@ final class ModelLink {
             return Future.failedFuture(unreachable());
         }
         Instant sentAt = world.time.wall();
-        String reset = resetsKeys && receiver.kind == Kind.PAGERDUTY ? resetBefore(destination, json) : null;
-        if (reset == null) {
-            return exchange(receiver, () -> {
-                receiver.sender = independent ? agent.name : "";
-                return receiver.post(destination, json, sentAt, repeat).map(receiver.response());
-            });
-        }
-        // After the reset, 0.8.0 decides again whether to send the trigger. A failure makes this agent do the same.
-        return exchange(receiver, () -> receiver.post(destination, reset, sentAt, false))
-                .onSuccess(accepted -> knownKeys.add(new JsonObject(json).getString("dedup_key")))
-                .andThen(done -> respondedAgainAt.put(receiver, Instant.MAX))
-                .transform(done -> Future.failedFuture(unreachable()));
-    }
-
-    private String resetBefore(Destination destination, String json) {
-        JsonObject event = new JsonObject(json);
-        String key = event.getString("dedup_key");
-        String[] parts = key.split("/", -1);
-        Channel channel = key.endsWith("/outage") ? Channel.OUTAGE : Channel.ON_CALL;
-        boolean resets = event.containsKey("payload")
-                && (parts.length == 2 || channel.outage())
-                && !knownKeys.contains(key)
-                && Stream.of("page", "resolved")
-                        .map(state -> destination.receiver().id() + "/" + channel.key() + "/" + state)
-                        .allMatch(receipt ->
-                                agent.gate.lastDelivery(parts[1], receipt).equals(Instant.MIN));
-        return resets
-                ? JsonObject.of("event_action", "resolve", "dedup_key", key).encode()
-                : null;
+        return exchange(receiver, () -> {
+            receiver.sender = independent ? agent.name : "";
+            return receiver.post(destination, json, sentAt, repeat).map(receiver.response());
+        });
     }
 
     Future<Void> probe(Destination destination) {

@@ -56,6 +56,11 @@ final class ModelReceiver {
             @Nullable Severity severity,
             JsonObject json) {
 
+        /** Returns its key with TIME in place of the time. */
+        String keyForm() {
+            return key.replaceFirst("/\\d{10}\\b", "/TIME");
+        }
+
         @Override
         public String toString() {
             return cluster + " " + (severity == null ? "resolved" : severity.word());

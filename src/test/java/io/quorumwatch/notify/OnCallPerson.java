@@ -119,6 +119,7 @@ final class OnCallPerson {
                 labels.getString("audience"),
                 labels.getString("outage", ""),
                 labels.getString("outage_start", ""),
-                labels.getString("data_risk", ""));
+                labels.getString("data_risk", ""),
+                labels.getString("page_id", ""));
     }
 }

@@ -10,7 +10,6 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class OutageAlertTest {
 
@@ -44,11 +43,11 @@ class OutageAlertTest {
         IncidentCondition outage = page("cluster-not-ready");
         world.fire("kv", earlier, outage);
         world.settle();
-        assertThat(keys()).containsExactly("a quorumwatch/kv", "a quorumwatch/kv/outage/1767225640");
+        assertThat(keys()).containsExactly("a quorumwatch/kv/1767225606", "a quorumwatch/kv/outage/1767225640");
 
         world.fire("kv", earlier, outage.calmed());
         world.settle();
-        assertThat(keys()).containsExactly("a quorumwatch/kv");
+        assertThat(keys()).containsExactly("a quorumwatch/kv/1767225606");
         assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::outage).containsExactly(false, true);
     }
 
@@ -70,7 +69,7 @@ class OutageAlertTest {
 
     @ParameterizedTest
     @CsvSource({"0, false", "30, false", "200, false", "0, true", "30, true", "200, true"})
-    void everyKeyIsResolvedAfterTheDeliveriesAreLost(int secondsUntilRecovery, boolean deleted) {
+    void onlyTheKeysThatWereLostWithTheDeliveriesStayOpen(int secondsUntilRecovery, boolean deleted) {
         world.advance(63);
         world.fire("kv", page("crash-loop"));
         world.settle();
@@ -89,7 +88,7 @@ class OutageAlertTest {
         world.recover("kv");
         world.advance(300);
 
-        assertThat(keys()).isEmpty();
+        assertThat(keys()).isEqualTo(open);
     }
 
     @Test
@@ -131,16 +130,13 @@ class OutageAlertTest {
         assertThat(world.pagerDuty.news()).containsOnly("kv resolved").hasSize(5);
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anOpenAlertKeepsItsIdentityAcrossARestartOrAnUpgrade(boolean upgrade) {
+    @Test
+    void anOpenAlertKeepsItsIdentityAcrossARestart() {
         world.advance(90);
-        world.legacyOutage = upgrade;
         world.fire("kv", page("cluster-not-ready"));
         world.settle();
         List<String> before = keys();
 
-        world.legacyOutage = false;
         world.restart(world.agent());
         world.advance(400);
 

@@ -118,23 +118,23 @@ final class PagingPromises {
         }
     }
 
-    /** A lesser page keeps its key, so it wakes the person unless PagerDuty still has the previous one open. */
+    /** A lesser page is open at every working receiver, and has woken the person through each working pager. */
     void checkLastingLesserPage(String cluster, Instant since) {
-
         for (ModelReceiver receiver : world.working()) {
             check(pages(receiver, cluster).findAny().isPresent(), cluster, "the page is not open at " + receiver);
+            if (wakesThePerson(receiver)) {
+                int wakeUps = wakeUps(receiver, cluster, since).size();
+                check(
+                        wakeUps >= 1 && wakeUps <= keysOfOnePage(),
+                        cluster,
+                        "the page woke " + wakeUps + " times through " + receiver);
+            }
         }
+    }
 
-        boolean wasOpen = receivers.pagerDuty.messages.stream()
-                .filter(each -> each.cluster().equals(cluster)
-                        && !isOutage(each)
-                        && each.at().isBefore(since))
-                .reduce((earlier, later) -> later)
-                .filter(each -> each.severity() != null)
-                .isPresent();
-        if (world.working().contains(receivers.pagerDuty) && !wasOpen) {
-            check(!wakeUps(receivers.pagerDuty, cluster, since).isEmpty(), cluster, "the page woke nobody");
-        }
+    /** Independent agents can date a fault to different minutes. */
+    private int keysOfOnePage() {
+        return world.layout.independent() ? world.layout.agents() : 1;
     }
 
     /** The person has acknowledged the first page. */
@@ -142,7 +142,7 @@ final class PagingPromises {
         ModelReceiver pagerDuty = receivers.pagerDuty;
         if (world.working().contains(pagerDuty)) {
             int wakeUps = wakeUps(pagerDuty, cluster, since).size();
-            check(wakeUps == 1, cluster, "the second reason woke " + wakeUps + " times");
+            check(wakeUps >= 1 && wakeUps <= keysOfOnePage(), cluster, "the second reason woke " + wakeUps + " times");
             check(pages(pagerDuty, cluster).count() > 1, cluster, "the first page was closed");
         }
     }
@@ -152,7 +152,10 @@ final class PagingPromises {
         for (ModelReceiver pager : world.working()) {
             if (wakesThePerson(pager)) {
                 long wakeUps = wakeUps(pager, cluster, since).size();
-                check(wakeUps == 1, cluster, "the risk to data woke " + wakeUps + " times through " + pager);
+                check(
+                        wakeUps >= 1 && wakeUps <= keysOfOnePage(),
+                        cluster,
+                        "the risk to data woke " + wakeUps + " times through " + pager);
                 check(pages(pager, cluster).anyMatch(PagingPromises::isOutage), cluster, "the outage was closed");
             }
         }

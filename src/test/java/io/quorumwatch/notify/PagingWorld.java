@@ -113,9 +113,9 @@ final class PagingWorld {
         replicas = 1 + random.nextInt(2);
         person = new OnCallPerson(simulation);
         int released = layout.releasedPeer() ? random.nextInt(layout.agents()) : -1;
-        String release = "0.14.0";
+        String release = "0.15.0";
         agents = IntStream.range(0, layout.agents())
-                .mapToObj(i -> newAgent(simulation.agents.get(i), i == released ? release : "0.15.0"))
+                .mapToObj(i -> newAgent(simulation.agents.get(i), i == released ? release : "0.16.0"))
                 .toList();
         agents.forEach(ModelAgent::start);
         note(recipe + ", " + layout + ", " + replicas + " replicas"

@@ -373,7 +373,7 @@ final class RandomHistory {
                 && before.severity() == Severity.PAGE
                 && receiver.kind == Kind.PAGERDUTY
                 && !isReplacedByLaterAlert(message)
-                && !message.key().endsWith("security")) {
+                && !message.key().contains("/security/")) {
             count("a page ends only after its outage");
             assertThat(before.at().isAfter(notes.outageSince))
                     .as("promise 2: %s was resolved during its outage", message.key())
@@ -507,6 +507,7 @@ final class RandomHistory {
         return resolution.key().contains("/outage")
                 && !resolution
                         .key()
-                        .endsWith("/" + identity.timeOf(open.outage()).getEpochSecond());
+                        .endsWith("/"
+                                + identity.timeOf(open.outage().alertStart()).getEpochSecond());
     }
 }

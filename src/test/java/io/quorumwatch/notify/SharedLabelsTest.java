@@ -68,8 +68,9 @@ class SharedLabelsTest {
         assertThat(alertmanagerLabels())
                 .containsAllEntriesOf(
                         Map.of("site", "eu/1", "team", "storage", "namespace", "monitoring", "severity", "critical"));
+        assertThat(keys(world.pagerDuty)).containsExactly("quorumwatch/kv/site=eu%2F1,team=storage/1767225601");
+        assertThat(keys(world.webhook)).containsExactly("quorumwatch/kv/site=eu%2F1,team=core");
         assertThat(List.of(world.pagerDuty, world.webhook)).allSatisfy(each -> {
-            assertThat(keys(each)).containsExactly("quorumwatch/kv/site=eu%2F1,team=core");
             assertThat(each.last().json().encode())
                     .contains("{\"namespace\":\"monitoring\",\"site\":\"eu/1\",\"team\":\"storage\"}");
             assertThat(each.news()).containsExactly("kv page");
@@ -78,11 +79,11 @@ class SharedLabelsTest {
     }
 
     @Test
-    void theNamespaceAloneLeavesTheKeyAsReleased() {
+    void theNamespaceIsNoPartOfTheKey() {
         use(new AlertLabels(Map.of(), "monitoring", Map.of()));
         fire(PAGE);
 
-        assertThat(keys(world.pagerDuty)).containsExactly("quorumwatch/kv");
+        assertThat(keys(world.pagerDuty)).containsExactly("quorumwatch/kv/1767225601");
         assertThat(alertmanagerLabels()).containsEntry("namespace", "monitoring");
     }
 

@@ -81,7 +81,6 @@ final class SimulatedAgent
     private boolean synced;
 
     private boolean incomplete;
-    private boolean emptied;
     private int run;
     private Instant startedAt = Instant.MIN;
     private @Nullable Dispatcher dispatcher;
@@ -118,8 +117,7 @@ final class SimulatedAgent
         dispatcher.useActivity(activity);
         dispatcher.useMessageListener(world.messageEvents::add);
         dispatcher.configure(world.settings());
-        dispatcher.restore(withoutFile ? null : new Content(List.copyOf(disk.values()), incomplete, emptied), journal);
-        emptied = false;
+        dispatcher.restore(withoutFile ? null : new Content(List.copyOf(disk.values()), incomplete), journal);
         dispatcher.watch(world.plans());
         tick();
     }
@@ -144,11 +142,6 @@ final class SimulatedAgent
         incomplete = true;
     }
 
-    void emptyDeliveries() {
-        disk.clear();
-        emptied = true;
-    }
-
     /** Empties the state directory, and returns the alerts that it had. */
     List<StoredAlert> loseState() {
         List<StoredAlert> lost = List.copyOf(disk.values());
@@ -169,7 +162,10 @@ final class SimulatedAgent
 
     private void tick() {
         dispatcher().tick();
-        world.live().forEach(peer -> peer.activity.merge(activity.toShare(world.time.wall())));
+        if (world.agents.size() > 1) {
+            ActivitySnapshot shared = activity.toShare(world.time.wall());
+            world.live().forEach(peer -> peer.activity.merge(shared));
+        }
         flush();
         var unused = after(Dispatcher.INTERVAL.toMillis(), this::tick);
     }
@@ -273,9 +269,6 @@ final class SimulatedAgent
 
     @Override
     public OutageIdentity identityOf(String cluster, Outage outage) {
-        if (world.legacyOutage) {
-            return OutageIdentity.LEGACY;
-        }
         return world.identities.get(List.of(cluster, outage.alertStart()));
     }
 

@@ -54,9 +54,6 @@ final class Simulation {
     /** The open incidents by cluster, as the journal has them. */
     final Map<String, Incident> open = new TreeMap<>();
 
-    /** Whether a peer shares the identity that a release before 0.10.0 gave the outage. */
-    boolean legacyOutage;
-
     int heartbeats;
     boolean heartbeatFails;
 

@@ -58,17 +58,6 @@ final class AlertNews {
                         : PageReasons.NONE);
     }
 
-    /** A page that release 0.14.0 opened gains the label only with a new risk. Otherwise an upgrade would notify, and escape a silence. */
-    static Alert withRisks(@Nullable Delivery delivery, Alert next, ConditionLookup lookup) {
-        boolean reported = delivery != null
-                && !delivery.isUnannounced()
-                && delivery.alert().pages()
-                && next.pages()
-                && DataRisks.paging(delivery.alert().content(), lookup)
-                        .containsAll(DataRisks.paging(next.content(), lookup));
-        return reported ? next : withRisks(next, lookup);
-    }
-
     /**
      * For an alert whose news is due: returns it with the start of the faults that people have not read of, if there are any. That time comes
      * from the incident, so that the agents of a fleet agree on the label.

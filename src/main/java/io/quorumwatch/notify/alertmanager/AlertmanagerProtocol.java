@@ -12,7 +12,6 @@ import io.quorumwatch.notify.DeliveryProtocol;
 import io.quorumwatch.notify.DeliveryReason;
 import io.quorumwatch.notify.Integration;
 import io.quorumwatch.notify.LateAlerts.Hold;
-import io.quorumwatch.notify.LegacyOutage;
 import io.quorumwatch.notify.Notification;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.Reason;
@@ -77,11 +76,6 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
                 AlertNews.withRisks(alert, shared.context(alert).conditions()));
     }
 
-    @Override
-    public @Nullable Instant legacyOutageStart(LegacyOutage legacy) {
-        return legacy.timeInLabels();
-    }
-
     /** An alert without a record expires. */
     @Override
     public boolean needsUnrecordedState(String alias, Channel channel) {
@@ -114,8 +108,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         return AlertNews.refreshed(
                 delivery,
                 labelSets.labelled(
-                        delivery,
-                        AlertNews.withRisks(delivery, next, shared.context(next).conditions())),
+                        delivery, AlertNews.withRisks(next, shared.context(next).conditions())),
                 outbox.receiver().config().absenceGrace());
     }
 

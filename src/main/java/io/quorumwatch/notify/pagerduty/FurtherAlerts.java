@@ -2,6 +2,7 @@ package io.quorumwatch.notify.pagerduty;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Topic;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertTable;
 import io.quorumwatch.notify.Channel;
@@ -10,10 +11,15 @@ import io.quorumwatch.notify.DeliveryContext;
 import io.quorumwatch.notify.Outbox;
 import io.quorumwatch.notify.PageFault;
 import io.quorumwatch.notify.PageReasons;
+import io.quorumwatch.notify.Receipts;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * page stays one delivery. It is sent under the latest key whose reason lasts, so that no update reopens an alert that a person has resolved
  * after its repair. When it ends, each further key gets a resolution of its own.
  *
- * <p>A new reason waits 10 s, so that its symptoms share one alert. A risk to data during an outage never uses the first key, which an
- * agent that lost its state may have left open.
+ * <p>A new reason waits 10 s, so that its symptoms share one alert.
  */
 final class FurtherAlerts {
 
@@ -40,8 +45,8 @@ final class FurtherAlerts {
     /** When each page has last woken a person, if that is within the gathering. */
     private final Map<Delivery, Long> triggeredNanos = new HashMap<>();
 
-    /** What each page said when it became due under its first key, until a key has woken a person. */
-    private final Map<Delivery, Alert> firstRevisions = new HashMap<>();
+    /** When each fault joined a page that had yet to wake a person. Another agent's trigger may precede that. */
+    private final Map<Delivery, Map<Topic, Instant>> joinedAt = new HashMap<>();
 
     FurtherAlerts(Outbox outbox, KeyReceipts receipts) {
         table = outbox.table();
@@ -56,16 +61,30 @@ final class FurtherAlerts {
             return next;
         }
         PageReasons reasons = recorded(delivery);
-        if (next.pages()) {
-            return next.withReasons(receipts.receipts().isResolvedSince(before) ? reasons.forgetting() : reasons);
+        if (next.pages() && KeyReceipts.haveSameFirstKey(before, next)) {
+            if (!reasons.hasTriggered(null)) {
+                noteJoined(delivery, next.content());
+            }
+            return next.withReasons(reasons);
         }
+        joinedAt.remove(delivery);
         Incident content = before.content();
         Alert resolved = next.resolved() ? next : before.resolve(next.content().at(), null, content.causes());
         for (String key : reasons.keys()) {
             table.save(delivery.furtherResolution(resolved.withReasons(PageReasons.NONE.sendingUnder(key))));
         }
-        // The first key stays open until PagerDuty has its resolution, and would absorb a page that begins before that.
-        return next.withReasons(next.resolved() ? reasons.withoutKeys() : PageReasons.NONE);
+        return next.withReasons(PageReasons.NONE);
+    }
+
+    private void noteJoined(Delivery delivery, Incident next) {
+        Set<Topic> known = delivery.alert().content().conditions().stream()
+                .map(IncidentCondition::topic)
+                .collect(Collectors.toSet());
+        next.conditions().stream()
+                .map(IncidentCondition::topic)
+                .filter(topic -> !known.contains(topic))
+                .forEach(topic -> joinedAt.computeIfAbsent(delivery, first -> new HashMap<>())
+                        .put(topic, next.at()));
     }
 
     /** Returns the alert's reasons, with those that another agent or an earlier release has sent. */
@@ -76,16 +95,9 @@ final class FurtherAlerts {
             reasons = reasons.triggered(null, faults(alert)).adding(PageFault.traitsOf(alert.news()));
         }
         for (String key : delivery.isRetired() ? List.<String>of() : receipts.openReasons(alert)) {
-            if (table.get(alert.alias(), delivery.slot() + "/" + key) == null && !reasons.hasTriggered(key)) {
-                reasons = alert.pages() && receipts.isOpenInIncident(alert, key)
-                        ? reasons.triggered(key, faults(alert))
-                        : reasons.listing(key);
+            if (table.get(alert.alias(), delivery.furtherSlot(alert, key)) == null && !reasons.hasTriggered(key)) {
+                reasons = alert.pages() ? reasons.triggered(key, faults(alert)) : reasons.listing(key);
             }
-        }
-        // An outage moves a waiting page to a risk's key, although another agent may just have sent it under the first.
-        Alert first = firstRevisions.get(delivery);
-        if (first != null && alert.reasons().key() != null && !reasons.hasTriggered(null) && receipts.cover(first)) {
-            reasons = reasons.triggered(null, faults(first));
         }
         return reasons;
     }
@@ -97,7 +109,7 @@ final class FurtherAlerts {
 
     void reviewAll() {
         waitingSinceNanos.keySet().removeIf(each -> !table.contains(each));
-        firstRevisions.keySet().removeIf(each -> !table.contains(each));
+        joinedAt.keySet().removeIf(each -> !table.contains(each));
         triggeredNanos.values().removeIf(this::hasGathered);
         table.all().forEach(this::review);
     }
@@ -105,14 +117,7 @@ final class FurtherAlerts {
     /** Chooses the key of a page, and revises the page if a new reason is due. */
     void review(Delivery delivery) {
         Alert alert = delivery.alert();
-        boolean besideOutage = hasOpenOutage(alert);
-        if (!alert.pages() || alert.outage() || alert.reasons().hasTriggered(null)) {
-            firstRevisions.remove(delivery);
-        } else if (!besideOutage && alert.reasons().key() == null) {
-            firstRevisions.putIfAbsent(delivery, alert);
-        }
-        boolean needsFirstKey =
-                !delivery.isOpened() && !besideOutage && alert.reasons().key() == null;
+        boolean needsFirstKey = !delivery.isOpened() && alert.reasons().key() == null;
         if (!alert.pages() || alert.outage() || delivery.isRetired() || needsFirstKey) {
             waitingSinceNanos.remove(delivery);
             return;
@@ -120,13 +125,14 @@ final class FurtherAlerts {
         PageReasons reasons = recorded(delivery);
         List<PageFault> faults = faults(alert);
         List<String> keys = List.of();
-        if (reasons.hasTriggered(null) || besideOutage) {
-            List<PageFault> own =
-                    besideOutage ? faults.stream().filter(PageFault::risksData).toList() : faults;
+        if (reasons.hasTriggered(null)) {
+            List<PageFault> own = hasOpenOutage(alert)
+                    ? faults.stream().filter(PageFault::risksData).toList()
+                    : faults;
             reasons = reasons.including(covered(delivery, own, reasons));
             keys = furtherKeys(own, reasons);
         }
-        String due = dueKey(delivery, keys, reasons);
+        String due = dueKey(delivery, keys);
         Alert next = alert.withReasons(reasons.sendingUnder(due != null ? due : lastingKey(faults, reasons)));
         if (due != null && !(due.equals(alert.reasons().key()) && delivery.isPending())) {
             table.replace(delivery, next.revised(alert.content().at()));
@@ -166,8 +172,8 @@ final class FurtherAlerts {
                 .toList();
     }
 
-    /** Reasons that come together share one alert. A page's first trigger does not wait for them. */
-    private @Nullable String dueKey(Delivery delivery, List<String> keys, PageReasons reasons) {
+    /** Reasons that come together share one alert. */
+    private @Nullable String dueKey(Delivery delivery, List<String> keys) {
         if (keys.isEmpty()) {
             waitingSinceNanos.remove(delivery);
             return null;
@@ -177,7 +183,7 @@ final class FurtherAlerts {
         if (chosen != null && keys.contains(chosen)) {
             return chosen;
         }
-        return hasGathered(since) || !reasons.hasTriggered(null) ? keys.get(0) : null;
+        return hasGathered(since) ? keys.get(0) : null;
     }
 
     private static @Nullable String lastingKey(List<PageFault> faults, PageReasons reasons) {
@@ -185,30 +191,40 @@ final class FurtherAlerts {
                 .filter(reasons::hasTriggered)
                 .filter(key -> faults.stream().anyMatch(each -> each.current() && each.hasKey(key)))
                 .reduce((earlier, later) -> later)
-                .orElse(reasons.openingKey());
+                .orElse(null);
     }
 
-    /** Records a request that PagerDuty has accepted from any agent. */
-    void arrived(Delivery delivery, Alert sent) {
-        Alert alert = delivery.alert();
-        if (sent.resolved() && !alert.resolved()) {
-            table.amend(delivery, alert.withReasons(alert.reasons().forgetting()));
-        }
-        mayHaveArrived(delivery, sent);
-    }
-
-    /** The trigger that opens a key reports all faults of its time. A later one with that key wakes nobody. */
+    /** Records a request of this agent that PagerDuty has accepted, or may have. */
     void mayHaveArrived(Delivery delivery, Alert sent) {
+        recordTrigger(delivery, sent, faults(sent));
+    }
+
+    /** Records that another agent has delivered the alert, as it was at the time of that agent's receipt. */
+    void deliveredByPeer(Delivery delivery, Alert alert) {
+        Receipts.Receipt receipt = receipts.receipts().open(alert.content(), alert.channel());
+        Map<Topic, Instant> joined = joinedAt.getOrDefault(delivery, Map.of());
+        List<PageFault> stated = faults(alert).stream()
+                .filter(each -> receipt == null
+                        || !joined.getOrDefault(each.condition().topic(), Instant.MIN)
+                                .truncatedTo(ChronoUnit.MILLIS)
+                                .isAfter(receipt.at()))
+                .toList();
+        recordTrigger(delivery, alert, stated);
+    }
+
+    /** The trigger that opens a key reports these faults. A later one with that key wakes nobody. */
+    private void recordTrigger(Delivery delivery, Alert sent, List<PageFault> stated) {
         Alert alert = delivery.alert();
         String key = sent.reasons().key();
         if (table.contains(delivery)
                 && sent.pages()
                 && alert.pages()
                 && !alert.outage()
+                && KeyReceipts.haveSameFirstKey(alert, sent)
                 && !alert.reasons().hasTriggered(key)) {
             waitingSinceNanos.remove(delivery);
             triggeredNanos.put(delivery, shared.nanos());
-            table.amend(delivery, alert.withReasons(alert.reasons().triggered(key, faults(sent))));
+            table.amend(delivery, alert.withReasons(alert.reasons().triggered(key, stated)));
         }
     }
 

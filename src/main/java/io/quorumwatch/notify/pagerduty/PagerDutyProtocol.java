@@ -1,28 +1,20 @@
 package io.quorumwatch.notify.pagerduty;
 
-import io.quorumwatch.bus.Outage;
-import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.notify.Alert;
 import io.quorumwatch.notify.AlertRules;
 import io.quorumwatch.notify.AlertText;
 import io.quorumwatch.notify.Channel;
-import io.quorumwatch.notify.ConditionLookup;
 import io.quorumwatch.notify.Delivery;
 import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.DeliveryReason;
-import io.quorumwatch.notify.LegacyOutage;
 import io.quorumwatch.notify.Notification;
 import io.quorumwatch.notify.Outbox;
-import io.quorumwatch.notify.PageFault;
 import io.quorumwatch.notify.PageReasons;
 import io.quorumwatch.notify.SequentialProtocol;
 import io.quorumwatch.notify.Transport;
 import io.quorumwatch.notify.Transport.Destination;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,8 +22,8 @@ import org.slf4j.LoggerFactory;
 /** PagerDuty keeps an alert open under its key until that is resolved. It gets a trigger, its {@link Updates} and {@link Repeats}, and a resolution. A page can add {@link FurtherAlerts}. */
 final class PagerDutyProtocol extends SequentialProtocol {
 
-    /** Begins the slot of a resolution that PagerDuty has not accepted when the next outage alert opens. */
-    private static final String EARLIER_OUTAGE = "earlier-outage";
+    /** Begins the slot of a resolution that PagerDuty has not accepted when the channel's next alert opens. */
+    private static final String EARLIER = "earlier-";
 
     private static final Logger logger = LoggerFactory.getLogger(PagerDutyProtocol.class);
 
@@ -52,50 +44,17 @@ final class PagerDutyProtocol extends SequentialProtocol {
 
     @Override
     public Alert adopt(Alert alert) {
-        if (!alert.outage()) {
-            return alert;
-        }
         Alert adopted = keyReceipts.underOpenKey(alert);
-        Delivery ended = table.get(alert.alias(), Channel.OUTAGE.key());
-        if (ended != null && !hasSameOutage(ended.alert(), adopted)) {
-            resolveEarlierOutage(ended, adopted);
+        Delivery ended = table.get(alert.alias(), alert.channel().key());
+        if (ended != null && !Objects.equals(ended.alert().start(), adopted.start())) {
+            resolveEarlier(ended, adopted);
         }
         return adopted;
     }
 
     @Override
-    public @Nullable Instant legacyOutageStart(LegacyOutage legacy) {
-        return legacy.timeInKey();
-    }
-
-    @Override
     public boolean needsUnrecordedState(String alias, Channel channel) {
         return true;
-    }
-
-    @Override
-    public void resolveUnrecordedKeys(Alert assumed, AlertRules rules) {
-        Alert resolved =
-                assumed.resolve(shared.clock().wall(), null, assumed.content().causes());
-        Outage outage = Outage.of(rules.incident());
-        if (!assumed.outage()) {
-            ConditionLookup lookup = rules.context().conditions();
-            List<PageFault> faults = PageFault.of(assumed, lookup);
-            // Only a page beside the outage can have used the first key, which an independent agent shares.
-            boolean paged = faults.stream().anyMatch(fault -> fault.pagesBeside(outage, lookup));
-            if (paged && table.get(assumed.alias(), assumed.channel().key()) == null) {
-                table.addOpened(assumed.channel().key(), resolved);
-            }
-            faults.stream()
-                    .flatMap(PageFault::possibleKeys)
-                    .forEach(key -> table.addOpened(
-                            assumed.channel().key() + "/" + key,
-                            resolved.withReasons(PageReasons.NONE.sendingUnder(key))));
-        } else if (outage != null) {
-            Stream.of(OutageIdentity.values())
-                    .flatMap(identity -> Stream.ofNullable(identity.timeOf(outage)))
-                    .forEach(start -> table.addOpened(EARLIER_OUTAGE + "/" + start, resolved.withOutageStart(start)));
-        }
     }
 
     @Override
@@ -110,23 +69,17 @@ final class PagerDutyProtocol extends SequentialProtocol {
 
     @Override
     public Alert prepare(@Nullable Delivery delivery, Alert next) {
-        if (delivery == null || !next.outage()) {
+        if (delivery == null
+                || (KeyReceipts.haveSameFirstKey(delivery.alert(), next)
+                        && !(delivery.isOpened() && delivery.alert().resolved()))) {
             return next;
         }
-        if (hasSameOutage(delivery.alert(), next)
-                && !(delivery.isOpened() && delivery.alert().resolved())) {
-            return next;
-        }
-        resolveEarlierOutage(delivery, next);
+        resolveEarlier(delivery, next);
         return next.revised(next.content().at());
     }
 
-    private static boolean hasSameOutage(Alert one, Alert other) {
-        return Objects.equals(one.outageStart(), other.outageStart());
-    }
-
-    /** Frees the delivery for the next outage alert, and keeps the resolution of the one that it had. */
-    private void resolveEarlierOutage(Delivery delivery, Alert next) {
+    /** Frees the delivery for the next alert of its channel, and keeps the resolution of the one that it had. */
+    private void resolveEarlier(Delivery delivery, Alert next) {
         Alert before = delivery.alert();
         Alert resolved = before.resolved()
                 ? before
@@ -134,7 +87,8 @@ final class PagerDutyProtocol extends SequentialProtocol {
                         next.content().at().minusMillis(1),
                         null,
                         before.content().causes());
-        table.save(delivery.splitOff(EARLIER_OUTAGE + "/" + before.outageStart(), resolved));
+        table.save(delivery.splitOff(
+                EARLIER + before.channel().key() + "/" + before.start(), resolved.withReasons(PageReasons.NONE)));
     }
 
     @Override
@@ -147,7 +101,9 @@ final class PagerDutyProtocol extends SequentialProtocol {
                 table.set(
                         each,
                         further.continuing(
-                                each, next.withOutageStart(each.alert().outageStart())));
+                                each,
+                                next.identifiedBy(
+                                        each.alert().start(), each.alert().keyLabels())));
             }
         }
     }
@@ -188,8 +144,10 @@ final class PagerDutyProtocol extends SequentialProtocol {
     protected void record(Delivery delivery, Alert sent, boolean sentHere) {
         if (sentHere) {
             keyReceipts.add(sent);
+            further.mayHaveArrived(delivery, sent);
+        } else {
+            further.deliveredByPeer(delivery, sent);
         }
-        further.arrived(delivery, sent);
         if (!isReplaced(sent) && !endsFurtherAlert(sent)) {
             super.record(delivery, sent, sentHere);
         }
@@ -201,13 +159,13 @@ final class PagerDutyProtocol extends SequentialProtocol {
         return alert.resolved() && alert.reasons().key() != null;
     }
 
-    /** The end of an outage alert says nothing about its channel once a later one is open under another key. */
+    /** The end of an alert says nothing about its channel once a later one is open under another key. */
     private boolean isReplaced(Alert sent) {
         Delivery current = table.get(sent.alias(), sent.channel().key());
         return sent.resolved()
                 && current != null
                 && !current.alert().resolved()
-                && !hasSameOutage(current.alert(), sent);
+                && !KeyReceipts.haveSameFirstKey(current.alert(), sent);
     }
 
     @Override

@@ -70,14 +70,14 @@ final class Repeats {
     private record Key(
             String alias,
             Channel channel,
-            @Nullable Instant outageStart,
+            @Nullable Instant start,
             @Nullable String reason) {
 
         static Key of(Alert alert) {
             return new Key(
                     alert.alias(),
                     alert.channel(),
-                    alert.outageStart(),
+                    alert.start(),
                     alert.reasons().key());
         }
     }
