@@ -32,6 +32,7 @@ final class Commands {
         commands.put("explain", () -> new ExplainCommand(console));
         commands.put("acknowledge", () -> new AcknowledgeCommand(console));
         commands.put("safe-to-restart", () -> new SafeToRestartCommand(console));
+        commands.put("roll", () -> new RollCommand(console));
         commands.put("recover", () -> new RecoverCommand(console));
         commands.put("maintenance", () -> new MaintenanceCommand(console));
         commands.put("notify", () -> new NotifyCommand(console));
