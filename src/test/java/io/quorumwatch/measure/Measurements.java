@@ -30,6 +30,7 @@ final class Measurements {
             new ScaleMeasure.Brief(),
             new DiscoveryMeasure(),
             new FailoverMeasure(),
+            new HostMeasure(),
             new HangingMeasure(),
             new ParserMeasure(),
             new BackfillMeasure(),

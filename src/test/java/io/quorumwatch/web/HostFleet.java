@@ -97,6 +97,11 @@ final class HostFleet implements AutoCloseable {
         show();
     }
 
+    /** Until the next scrape, the cluster's owner reports to the other agents that it depends on this store. */
+    void dependsOn(String cluster, String store) {
+        summaries.get(cluster).getJsonObject(ClusterLayout.FIELD).put("store", store);
+    }
+
     void stopMember(String cluster, int member) {
         stopped.add(cluster + member);
         pass(Duration.ofSeconds(1));

@@ -217,6 +217,21 @@ class HostRoutesVertxTest {
     }
 
     @Test
+    void theApprovalOfAStoreSaysToMoveADependentsLeaderFirst() throws Exception {
+        fleet.watch("secrets", "db-1", "db-2", "db-3");
+        fleet.dependsOn("secrets", "kv");
+        String warning =
+                "The leader of secrets (server-1) is on the same host, and depends on kv. Move that leader first.";
+
+        assertThat(get("clusters/kv/safe-to-restart?member=server-1").message()).contains(warning);
+        assertThat(fleet.send("b", "GET", "hosts/db-1/safe-to-restart", "").message())
+                .containsOnlyOnce(warning);
+        assertThat(get("clusters/kv/safe-to-restart?member=server-2").message()).doesNotContain("secrets");
+        assertThat(get("clusters/orders/safe-to-restart?member=server-1").message())
+                .doesNotContain("secrets");
+    }
+
+    @Test
     void unknownMembersGiveNoAdvice() throws Exception {
         fleet.setJoining(true);
         assertThat(advice("db-2").status()).isEqualTo(503);
