@@ -93,7 +93,7 @@ public final class Figures {
     public static final String ONLY_UNSEEN = "only_unseen";
 
     /**
-     * Present while an error rate is back under its limit, but no attempt has succeeded since the last error.
+     * Present while nothing fails any more, but no success has been seen since the last failure.
      *
      * @hidden
      */

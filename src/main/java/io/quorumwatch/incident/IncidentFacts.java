@@ -110,10 +110,13 @@ final class IncidentFacts {
                 .toList();
     }
 
-    /** How the proven faults of a resolved incident have ended, where the runbook can say so from the members' signals. */
-    Stream<IncidentFact> endings(List<RankedCause> causes) {
+    /**
+     * Adds how the proven faults have ended, where the runbook can say so from the members' signals. An incident can outlast several
+     * faults, and the signals show only the latest.
+     */
+    List<IncidentFact> withEndings(List<IncidentFact> facts, List<RankedCause> causes) {
         Headlines headlines = Headlines.of(file.plan().catalogue());
-        return causes.stream()
+        Stream<IncidentFact> endings = causes.stream()
                 .filter(cause -> cause.proven() && cause.recovered())
                 .map(cause -> new IncidentFact(
                         Kind.ENDED,
@@ -121,7 +124,8 @@ final class IncidentFacts {
                         List.of(),
                         null,
                         headlines.ending(file, cause.cause(), cause.subjects())))
-                .filter(fact -> !"".equals(fact.detail()));
+                .filter(fact -> !"".equals(fact.detail()) && !facts.contains(fact));
+        return Stream.concat(facts.stream(), endings).toList();
     }
 
     /** An agent that starts during an outage knows its beginning only from the earlier facts. */

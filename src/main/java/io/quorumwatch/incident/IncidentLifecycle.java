@@ -347,6 +347,8 @@ public final class IncidentLifecycle {
                 () -> advisor.advise(fired, published, impact, facts, readiness.reasons(), dcs, now),
                 this::noAdvice);
         List<RankedCause> causes = advice.causes();
+        List<IncidentFact> withEndings = barrier.call(
+                FACT_SELECTION, () -> new IncidentFacts(file, now).withEndings(facts, causes), () -> facts);
         Incident current = new Incident(
                 file.plan().watched(),
                 before == null ? Incident.idOf(file.plan().watched(), now) : before.id(),
@@ -361,7 +363,10 @@ public final class IncidentLifecycle {
                 null,
                 impact,
                 timer.durations(),
-                barrier.call(FACT_SELECTION, () -> new ConditionFacts(file.plan()).addTo(facts, active), () -> facts),
+                barrier.call(
+                        FACT_SELECTION,
+                        () -> new ConditionFacts(file.plan()).addTo(withEndings, active),
+                        () -> withEndings),
                 null,
                 outage.since(before == null ? now : before.openedAt()),
                 advice.situations());
@@ -432,13 +437,14 @@ public final class IncidentLifecycle {
     }
 
     private Incident resolve(Incident before, List<RankedCause> causes, Resolution resolution, Instant now) {
-        List<IncidentFact> endings = barrier.call(
+        List<IncidentFact> observed = facts(before, null, now);
+        List<IncidentFact> facts = barrier.call(
                 FACT_SELECTION,
                 () -> Stream.concat(
-                                new IncidentFacts(file, now).endings(causes),
+                                new IncidentFacts(file, now).withEndings(observed, causes).stream(),
                                 new UnconfirmedEnd(file).find(conditions.published(), causes).stream())
                         .toList(),
-                List::of);
+                () -> observed);
         Incident last = new Incident(
                 before.watched(),
                 before.id(),
@@ -452,8 +458,7 @@ public final class IncidentLifecycle {
                 null,
                 null,
                 timer.durations(),
-                Stream.concat(facts(before, null, now).stream(), endings.stream())
-                        .toList(),
+                facts,
                 null,
                 outage.since(before.openedAt()),
                 List.of());

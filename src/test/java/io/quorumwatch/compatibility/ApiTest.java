@@ -132,6 +132,7 @@ class ApiTest {
 
         private static boolean isPublic(ClassTree owner, Set<Modifier> flags) {
             return flags.contains(Modifier.PUBLIC)
+                    || flags.contains(Modifier.PROTECTED)
                     || (owner.getKind() == Tree.Kind.INTERFACE && !flags.contains(Modifier.PRIVATE));
         }
     }

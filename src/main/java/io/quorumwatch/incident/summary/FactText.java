@@ -59,13 +59,21 @@ record FactText(Incident incident, String leader) {
                 .orElse("");
     }
 
-    /** A sentence on how the faults ended. */
+    /** A sentence on how the faults ended. Further sentences, which a fault that recurs would repeat, follow once. */
     String outcome() {
-        return has(Kind.ENDED)
-                ? facts(Set.of(Kind.ENDED))
-                        .map(IncidentFact::detail)
-                        .collect(Collectors.joining("; ", "Outcome: ", "."))
-                : "";
+        List<List<String>> endings = facts(Set.of(Kind.ENDED))
+                .map(fact -> List.of(String.valueOf(fact.detail()).split("\\. ", 2)))
+                .toList();
+        return endings.isEmpty()
+                ? ""
+                : endings.stream()
+                                .map(sentences -> sentences.get(0))
+                                .collect(Collectors.joining("; ", "Outcome: ", "."))
+                        + endings.stream()
+                                .flatMap(sentences -> sentences.stream().skip(1))
+                                .distinct()
+                                .map(rest -> " " + rest + ".")
+                                .collect(Collectors.joining());
     }
 
     /** The error in the log of the first member that has exited with one. */

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TicketDiagnosis implements Diagnosis {
 
+    private static final String EXPIRED = "attestation-expired";
+
     /** A ticket that ran out matters for as long as nobody renews it; so does what a log said about an image or a clock. */
     private static final Duration TICKET = Duration.ofHours(1);
 
@@ -59,18 +61,40 @@ public final class TicketDiagnosis implements Diagnosis {
 
     /** Clients and aggregators have no bonds, so the log lines behind the condition are the only evidence. */
     private static Hypothesis refusedPublisher(MemberCase member, Verdict refusal, @Nullable String offset) {
-        String cause = switch (String.valueOf(refusal.text("cause"))) {
-            case "expired" -> offset == null ? "attestation-expired" : "clock-skew";
-            case "clock-skew" -> "clock-skew";
-            case "other-image" -> "image-mismatch";
-            default -> offset == null ? "attestation-refused" : "clock-skew";
-        };
+        String cause = causeOf(refusal, offset);
         Fact logged = Fact.of(
                 refusal.text("line") != null,
                 () -> member.name() + " is refused repeatedly: " + refusal.text("line"),
                 () -> member.name() + " is no longer refused");
-        return Hypothesis.likely(cause, member.name(), List.of(logged), () -> step(cause, member, offset))
-                .provenBy(List.of(logged));
+        Hypothesis likely = Hypothesis.likely(cause, member.name(), List.of(logged), () -> step(cause, member, offset));
+        return new Hypothesis(
+                cause,
+                member.name(),
+                likely.required(),
+                likely.supporting(),
+                likely.excluding(),
+                likely.next(),
+                likely.reach().endedIf(refusal.recovering()),
+                List.of(logged));
+    }
+
+    private static String causeOf(Verdict refusal, @Nullable String offset) {
+        return switch (String.valueOf(refusal.text("cause"))) {
+            case "expired" -> offset == null ? EXPIRED : "clock-skew";
+            case "clock-skew" -> "clock-skew";
+            case "other-image" -> "image-mismatch";
+            default -> offset == null ? "attestation-refused" : "clock-skew";
+        };
+    }
+
+    /** Whether the logs prove that this client or aggregator is still refused for an expired quote. */
+    static boolean hasExpiredQuote(CaseFile file, MemberCase publisher) {
+        return file.verdicts().symptoms(Condition.ATTESTATION_REFUSED).stream()
+                .filter(refusal -> publisher.name().equals(refusal.subject()))
+                .filter(refusal -> !refusal.recovering() && refusal.text("line") != null)
+                .anyMatch(refusal -> causeOf(
+                                refusal, WrongClocks.offset(file, publisher).orElse(null))
+                        .equals(EXPIRED));
     }
 
     private static Step step(String cause, MemberCase member, @Nullable String offset) {
@@ -153,12 +177,12 @@ public final class TicketDiagnosis implements Diagnosis {
         boolean plain =
                 ranOut && expulsion.alone().isTrue() && expulsion.refused().truth() == Truth.UNKNOWN;
         return new Hypothesis(
-                        "attestation-expired",
+                        EXPIRED,
                         member.name(),
                         plain ? List.of(over, expulsion.alone()) : List.of(expulsion.refused(), over),
                         List.of(expulsion.alone()),
                         List.of(),
-                        () -> Step.of("attestation-expired", member))
+                        () -> Step.of(EXPIRED, member))
                 .provenBy(List.of(over));
     }
 

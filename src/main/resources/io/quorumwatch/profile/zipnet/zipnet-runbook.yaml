@@ -1,6 +1,7 @@
 restarts: none
 
 diagnoses:
+  - io.quorumwatch.profile.mosaik.ExpiredQuotesDiagnosis
   - io.quorumwatch.profile.mosaik.ClientDiagnosis
   - io.quorumwatch.profile.mosaik.RoundDiagnosis
   - io.quorumwatch.profile.mosaik.AggregatorCrashDiagnosis
@@ -43,6 +44,16 @@ causes:
         action: {inspect: process}
 
   # Stuck rounds, in the order of zipnet's checklist. The second item, election-unsettled, is inherited.
+  client-quotes-expired:
+    summary: So many clients are refused for an expired quote that too few remain for a round.
+    proof: The logs report the expired quotes, and fewer than min-participants other clients are registered, while the committee is healthy.
+    scope: cluster
+    explains: [commit-frozen, rounds]
+    before: election-unsettled
+    remedy:
+      brief: "{restart}, which renews its ticket."
+      step: "{restart}, which fetches a new quote. If it is refused again, check the host's attestation service."
+      action: {restart: member}
   clients-absent:
     summary: The committee is healthy, but too few clients take part in rounds.
     proof: Rounds are empty or the registry is below the minimum, while the committee is healthy.
@@ -358,6 +369,7 @@ headlines:
   settings-changing: the settings of {detail.changed} {are} not those of {detail.remaining}
   aggregator-stopped: the aggregator {has} stopped
   aggregate-missing: the aggregator's output {is} not reaching the servers
+  client-quotes-expired: the attestation ticket of {subjects} {has} expired
   clients-absent: too few clients {are} taking part in rounds
   participants-dropped: many clients {are} no longer taking part in rounds
   member-frozen.stuck: "{subjects} {is} stuck behind the leader"

@@ -2,7 +2,12 @@
 extends: mosaik
 service: {needs: every-member, roles: [committee, aggregator]}
 
-roles: {all: [committee, aggregator, client], default: committee, voters: [committee], in-group: [committee], auxiliary: [client]}
+roles:
+  all: [committee, aggregator, client, observer]
+  default: committee
+  voters: [committee]
+  in-group: [committee]
+  auxiliary: [client, observer]
 
 parameters:
   round-period: {type: duration, default: 3s}
@@ -104,7 +109,8 @@ limits:
   participants-low-share: {default: 0.5}
   # With fewer participants, a few idle clients would halve a round.
   participants-low-min-baseline: {default: 10}
-  participants-missing-share: {default: 0.5}
+  # Idle clients are normal, so participants-missing is off until this is set.
+  participants-missing-share: {default: 0}
 
 restarts: none
 
@@ -123,7 +129,9 @@ rules:
     for: {warning: 5m, clear-after: 1m}
     worsened-by-restart: none
     summary: Far fewer clients take part in rounds than are registered
-    description: The median of the last 11 rounds is below {participants-missing-share} of the registered clients, and lacks at least three.
+    description: >-
+      The median of the last 11 rounds is below the share of the registered clients that the limit participants-missing-share sets, and lacks
+      at least three. It is off by default.
     blind-spot: none
     remedy: >-
       Check that the clients are running, log "sealed envelope" and reach the aggregator. If that many are idle or retired, lower the
@@ -168,7 +176,7 @@ restart-advice:
     - cause: attestation-expired
       despite:
         [attestation-expiring, attestation-refused, bond-missing, partition, quorum-margin, leader-multiple, history-diverging,
-         member-not-serving, member-lagging, no-serving-member, round-stall, cluster-not-ready]
+         member-not-serving, member-lagging, no-serving-member, commit-frozen, round-stall, cluster-not-ready]
     # Several stuck followers would otherwise wait for each other.
     - cause: member-frozen
       despite: [quorum-margin, leader-churn, bond-flapping, cluster-not-ready, member-unstable, crash-loop]

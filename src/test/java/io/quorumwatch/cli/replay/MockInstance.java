@@ -61,9 +61,14 @@ final class MockInstance extends VirtualWatch {
 
     /** An instance with further parameters, such as {@code committee-size: 4}. */
     MockInstance(String parameters) {
+        this(parameters, "");
+    }
+
+    /** Also with thresholds, such as {@code member-down: 1m}. */
+    MockInstance(String parameters, String thresholds) {
         super(
                 "clusters:\n- name: acme\n  profile: zipnet\n  parameters: {min-participants: 2, " + parameters
-                        + "}\n  members:\n"
+                        + "}\n  thresholds: {" + thresholds + "}\n  members:\n"
                         + NODES.stream()
                                 .map(node -> "  - {name: " + node + ", role: "
                                         + (SERVERS.contains(node) ? "committee" : node.replace("-1", ""))

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("simulation")
 class ParticipationTest {
 
-    private final MockInstance instance = new MockInstance();
+    private MockInstance instance = new MockInstance();
 
     ParticipationTest() {
         instance.clientBundles = 2;
@@ -82,9 +82,18 @@ class ParticipationTest {
         assertThat(instance.fired()).isEmpty();
     }
 
+    @Test
+    void idleClientsRaiseNoWarningByDefault() {
+        instance.clientBundles = 40;
+        rounds(8, 7);
+
+        assertThat(instance.fired()).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"40, 8, true", "6, 2, true", "40, 20, false", "3, 1, false"})
     void participantsAreComparedWithTheRegisteredClients(int registered, int participants, boolean warns) {
+        instance = new MockInstance("", "participants-missing-share: 0.5, participants-missing: {warning: 5m}");
         instance.clientBundles = registered;
         rounds(participants, 7);
         assertThat(instance.firing().contains("participants-missing")).isEqualTo(warns);

@@ -184,7 +184,11 @@ final class RefusalPart {
 
     private void assess(MemberView member, Refusals known, Findings findings) {
         String cause = cause(member, known);
+        // Until its readmission, the alert stays open but asks for no restart, and blocks none.
+        Boolean repaired = admittedAt(member.name(), known).equals(Instant.MAX) ? null : true;
         Supplier<Map<String, Object>> evidence = () -> known.evidence(cause)
+                .with(Figures.RECOVERING, repaired)
+                .with(Figures.AWAITS_SUCCESS, repaired)
                 .with("expires_at", ExpiryPart.expiry(member))
                 .with(Figures.STANDS_UNTIL, known.history().lastAt().plus(RefusalHistory.MEMORY))
                 .get();

@@ -20,8 +20,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether each member finds its peers: a log that says that the bootstrap failed or that discovery ended, no peer found in time after
- * a start, or an empty swarm. An absence of peers proves nothing while we see no other member either.
+ * Whether each member finds its peers: a failed bootstrap while it has none, a log that says that discovery ended, no peer found in time
+ * after a start, or an empty swarm. An absence of peers proves nothing while we see no other member either.
  */
 final class BootstrapPart {
 
@@ -34,11 +34,8 @@ final class BootstrapPart {
     /** How long a swarm may be empty (facts/mosaik.md 5.3). */
     private static final Duration LONELY = Duration.ofSeconds(60);
 
-    /** The bootstrap's error is repeated every 15 minutes while it lasts (facts/mosaik.md 4.2) ... */
+    /** The bootstrap's error is repeated every 15 minutes while it lasts (facts/mosaik.md 4.2). */
     private static final Duration REPEATED = Duration.ofMinutes(16);
-
-    /** ... and is believed for this long even when peers are there: they may be those of before. */
-    private static final Duration BELIEVED = Duration.ofSeconds(60);
 
     private final Map<String, PeerSearch> searches = new HashMap<>();
     private final StartLines startLines = new StartLines();
@@ -85,12 +82,13 @@ final class BootstrapPart {
 
     private static void assess(Instant now, MemberView member, PeerSearch search, boolean company, Findings findings) {
         Instant failedAt = search.failedAt();
+        boolean failed = failedAt != null && now.isBefore(failedAt.plus(REPEATED));
         Instant since = null;
         String sign = null;
         if (search.endedAt() != null) {
             since = search.endedAt();
             sign = "discovery-ended";
-        } else if (failedAt != null && stillFailed(now, failedAt, search.foundAt())) {
+        } else if (failed && search.lacksPeers()) {
             since = failedAt;
             sign = "bootstrap-failed";
         } else if (member.seen(now) && company && tells(member)) {
@@ -115,17 +113,13 @@ final class BootstrapPart {
             findings.reportTrue(DISCOVERY_SLOW, member.name(), since, evidence);
             return;
         }
-        UnknownReason unknown = unknown(now, member, search);
+        // Without the DHT, a member may still find its peers through a bootstrap node. Only its metrics can tell.
+        UnknownReason unknown = failed && !tells(member) ? UnknownReason.NO_SIGNAL : unknown(now, member, search);
         if (unknown == null) {
             findings.reportFalse(DISCOVERY_SLOW, member.name(), evidence);
         } else {
             findings.reportUnknown(DISCOVERY_SLOW, member.name(), unknown, evidence);
         }
-    }
-
-    private static boolean stillFailed(Instant now, Instant failedAt, @Nullable Instant foundAt) {
-        boolean found = foundAt != null && foundAt.isAfter(failedAt);
-        return now.isBefore(failedAt.plus(found ? BELIEVED : REPEATED));
     }
 
     /** A log that is read and silent says that nothing has failed, but not that peers were found. */
@@ -149,7 +143,6 @@ final class BootstrapPart {
     Instant nextDeadline(Instant now) {
         Instant next = Instant.MAX;
         for (PeerSearch search : searches.values()) {
-            next = earlier(next, search.failedAt(), BELIEVED, now);
             next = earlier(next, search.failedAt(), REPEATED, now);
             next = earlier(next, search.searchingSince(), PATIENCE, now);
             next = earlier(next, search.withoutNeighborsSince(), LONELY, now);

@@ -17,6 +17,7 @@ final class PeerSearch {
     private @Nullable Instant withoutNeighborsSince;
     private @Nullable Instant companySince;
     private boolean logged;
+    private boolean lacksPeers;
 
     /** Its log tells of a start, perhaps of one that is known. */
     void told(Instant at) {
@@ -31,6 +32,7 @@ final class PeerSearch {
         failedAt = null;
         endedAt = null;
         foundAt = null;
+        lacksPeers = false;
         withoutNeighborsSince = null;
     }
 
@@ -46,9 +48,11 @@ final class PeerSearch {
         Signals signals = reading.signals();
         startedAt = startedAt == null ? at : startedAt;
         companySince = Instants.since(companySince, company, at);
-        if (signals.get(Signal.BONDS) > 0
+        boolean hasPeers = signals.get(Signal.BONDS) > 0
                 || signals.get(Signal.CATALOG_SIZE) > 0
-                || signals.get(Signal.GOSSIP_NEIGHBORS) > 0) {
+                || signals.get(Signal.GOSSIP_NEIGHBORS) > 0;
+        lacksPeers = tells(signals) && !hasPeers;
+        if (hasPeers) {
             foundAt = at;
         }
         boolean alone = company && signals.isFalse(Signal.GOSSIP_NEIGHBORS);
@@ -65,6 +69,11 @@ final class PeerSearch {
 
     void logged(boolean followed) {
         logged = followed;
+    }
+
+    /** Whether the latest scrape of its present process showed that it has no peer. */
+    boolean lacksPeers() {
+        return lacksPeers;
     }
 
     /** Whether its log is read. */

@@ -197,15 +197,16 @@ class DiscoveryRulesTest {
     }
 
     @Test
-    void theBootstrapsErrorLineSaysThatDiscoveryIsSlow() {
+    void theBootstrapsErrorCountsOnlyWhileTheMemberLacksPeers() {
         scene.run(10);
         scene.logs(2, EventKind.BOOTSTRAP_FAILED, Map.of());
-        scene.expectFiring(DISCOVERY_SLOW, "server-2", Severity.WARNING);
-        scene.expect(DISCOVERY_SLOW, "server-1", VerdictState.OK);
-        scene.run(50);
-        scene.expectFiring(DISCOVERY_SLOW, "server-2", Severity.WARNING);
-        scene.run(20);
         scene.expect(DISCOVERY_SLOW, "server-2", VerdictState.OK);
+        scene.run(30);
+        scene.expect(DISCOVERY_SLOW, "server-2", VerdictState.OK);
+
+        scene.actor(2).has(0);
+        scene.run(5);
+        scene.expectFiring(DISCOVERY_SLOW, "server-2", Severity.WARNING);
     }
 
     @Test
