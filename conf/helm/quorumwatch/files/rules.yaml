@@ -59,7 +59,7 @@ groups:
             quorumwatch:cluster_last_watched:timestamp > time() - 86400
               unless on (watched) quorumwatch_component_status
               unless on (job, instance) quorumwatch_info
-              unless on (job, namespace, pod) quorumwatch_info{pod!=""}
+              unless ignoring (instance, watched, version, agent) quorumwatch_info{pod!=""}
           )
       - alert: QuorumwatchApplyBacklog
         expr: quorumwatch:condition_firing:alerting{condition="apply-backlog"}
@@ -996,7 +996,7 @@ groups:
           audience: on-call
         annotations:
           summary: '{{ $labels.watched }}: Far fewer clients take part in rounds than are registered{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
-          description: The median of the last 11 rounds is below 0.5 of the registered clients, and lacks at least three. This text quotes default thresholds; the cluster's may differ. Check that the clients are running, log "sealed envelope" and reach the aggregator. If that many are idle or retired, lower the limit participants-missing-share. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
+          description: The median of the last 11 rounds is below the share of the registered clients that the limit participants-missing-share sets, and lacks at least three. It is off by default. Check that the clients are running, log "sealed envelope" and reach the aggregator. If that many are idle or retired, lower the limit participants-missing-share. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.
       - alert: QuorumwatchParticipantsZero
         expr: quorumwatch:condition_firing:alerting{condition="participants-zero"}
         labels:

@@ -91,16 +91,17 @@ class FleetRulesIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"qw-0, 0", "qw-1, 1"})
-    void aPodThatReturnsWithoutAClusterHasRemovedIt(String returning, int pages) throws IOException {
-        String first = "job='agents', instance='a0', pod='qw-0'";
+    @CsvSource({"qw-0, eu, 0", "qw-1, eu, 1", "qw-0, us, 1"})
+    void aPodThatReturnsWithoutAClusterHasRemovedIt(String returning, String site, int pages) throws IOException {
+        String first = "job='agents', instance='a0', pod='qw-0', site='eu'";
         List<Fields> series = Map.of(
                         "quorumwatch_info{" + first + "}",
                         "1 stale",
                         "quorumwatch_component_status{" + first
                                 + ", watched='kv', component='service', status='ready'}",
                         "1 stale",
-                        "quorumwatch_info{job='agents', instance='a1', pod='" + returning + "'}",
+                        "quorumwatch_info{job='agents', instance='a1', version='1', agent='b', pod='" + returning
+                                + "', site='" + site + "'}",
                         "_ _ 1x9")
                 .entrySet()
                 .stream()
