@@ -14,6 +14,9 @@ public final class DeliveryFailure extends Exception {
     /** One wrong header must not silence a receiver for hours. */
     private static final Duration MAX_RETRY_AFTER = Duration.ofMinutes(10);
 
+    /** A receiver that asks for a longer wait counts as failing at once, because it gets no page meanwhile. */
+    private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
     /** What the failure says about the message. */
     public enum Scope {
         /** The receiver is unreachable, so it has not seen the message. */
@@ -34,7 +37,7 @@ public final class DeliveryFailure extends Exception {
 
     private DeliveryFailure(String message, Scope scope, Duration retryAfter, boolean conclusive) {
         super(message, null, false, false);
-        this.conclusive = conclusive;
+        this.conclusive = conclusive || retryAfter.compareTo(LONG_WAIT) > 0;
         this.scope = scope;
         this.retryAfter = Collections.min(List.of(retryAfter, MAX_RETRY_AFTER));
     }

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The agent's own failures, and its heartbeat. */
 class AgentAlertsTest {
@@ -359,5 +361,16 @@ class AgentAlertsTest {
         world.advance(5);
 
         assertThat(world.slack.news()).containsExactly("kv page", "agent page");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"60, false", "61, true", "86400, true"})
+    void aReceiverThatAsksToWaitOverAMinuteIsReportedAtOnce(int seconds, boolean reported)
+            throws InvalidConfigException {
+        useMail(new DeliveryFailure("SMTP 421", Scope.RECEIVER, Duration.ofSeconds(seconds)), "b@h", "c@h");
+        world.fire("kv", OUTAGE);
+        world.advance(30);
+
+        assertThat(world.slack.news().contains("agent page")).isEqualTo(reported);
     }
 }
