@@ -87,7 +87,7 @@ class RaftSelfReportVertxTest {
                 () -> reply("follower", "n1", "n1")
                         .put("lifecycle", "starting")
                         .put("applied_index", 0)
-                        .put("started_at", 60));
+                        .put("started_at", 60.25));
         world.member("n1", () -> leader("n2", "n3"));
         assertSilentFor(125);
         assertThat(world.get("/health/orders/members/n2")).contains("not-serving", "starting");

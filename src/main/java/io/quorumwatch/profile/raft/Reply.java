@@ -39,7 +39,8 @@ record Reply(JsonNode json) {
             count("applied_index"),
             count("pending_proposals"),
             count("finalized_rounds"),
-            count("started_at"));
+            new Field(
+                    "started_at", value -> value.isNumber() && value.doubleValue() >= -1, "a number of epoch seconds"));
 
     static Reply of(Look scrape) {
         JsonResponse response = scrape.responses().get(REQUEST);
