@@ -1,4 +1,7 @@
 {{- if and (include "quorumwatch.hasFleet" .) (not .Values.fleet.tlsSecret) (not .Values.fleet.insecurePlaintext) }}
+{{- if and .Values.guard.enabled .Values.guard.token }}
+  {{- fail "guard.token is for tools that cannot keep generated secrets, and the fleet's CA would change at each rendering too: set fleet.tlsSecret, or fleet.enabled=false" }}
+{{- end }}
 {{- $name := include "quorumwatch.fleetSecret" . }}
 {{- $host := printf "%s-headless.%s.svc" (include "quorumwatch.name" .) .Release.Namespace }}
 {{- $kept := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}

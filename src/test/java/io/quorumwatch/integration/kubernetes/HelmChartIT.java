@@ -243,12 +243,22 @@ class HelmChartIT {
                         .toList());
     }
 
+    @Test
+    void aFixedGuardTokenIsRefusedBesideAGeneratedSecretForTheFleet() {
+        assertThatThrownBy(() -> tools.template(
+                        "single",
+                        "--values=" + KubeTools.CHART + "/examples/etcd-statefulset.yaml",
+                        "--set=fleet.enabled=true,guard.enabled=true,guard.token=" + GuardedPods.TOKEN))
+                .hasMessageContaining("set fleet.tlsSecret, or fleet.enabled=false");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"app=etcd", "'a==1, b in (x, y),!c'", "{z.io/Name: A_b, day: 20260101, a: true}"})
     void theWebhooksPathNamesWhatItCovers(String selector) throws Exception {
         String values = "--values=" + tools.files().write("coverage.yaml", """
                 config: {clusters: [{name: kv, profile: etcd, discover: {kubernetes: {namespace: a, selector: %s, port: 1}}}]}
                 guard: {enabled: true, token: %s}
+                fleet: {tlsSecret: fleet-tls}
                 """.formatted(selector, GuardedPods.TOKEN));
         String manifests = tools.template("single", values);
         String path = "/admit/" + GuardedPods.TOKEN;
