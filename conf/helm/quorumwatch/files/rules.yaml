@@ -1413,6 +1413,13 @@ groups:
         annotations:
           summary: '{{ $labels.watched }}: a voter is not watched{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
           description: 'The cluster lists a voter that is not in the agent''s configuration, so its faults go unnoticed. Check which of these voters still run: the voters. Add those to the members of {{ $labels.watched }} in the agent''s configuration, or follow the member list with `discover.member-list`. One that is gone for good counts for the quorum until you remove it from the cluster. If you leave voters out on purpose, set the parameter committee-size. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
+      - alert: QuorumwatchVotersShareHost
+        expr: quorumwatch:condition_firing:alerting{condition="voters-share-host"}
+        labels:
+          audience: on-call
+        annotations:
+          summary: '{{ $labels.watched }}: the loss of one host would lose quorum{{ with printf "max by (subject) (quorumwatch:condition_subject:alerting{job=%q, watched=%q, condition=%q})" $labels.job $labels.watched $labels.condition | query | sortByLabel "subject" }} ({{ range $i, $s := . }}{{ if $i }}, {{ end }}{{ $s.Labels.subject }}{{ end }}){{ end }}'
+          description: 'One declared host runs more voters than the cluster can lose. This is not reported for a cluster that is wholly on one host, or that cannot lose any voter. Plan to spread these voters over several hosts: the voters. Pods need an anti-affinity rule. Move a voter only when `safe-to-restart` approves it. If they do not share a host, correct the key `host` in the agent''s configuration. Run `quorumwatch explain {{ $labels.watched }}` for the cause and next step.'
       - alert: QuorumwatchWalLeftBehind
         expr: quorumwatch:condition_firing:alerting{condition="wal-left-behind"}
         labels:

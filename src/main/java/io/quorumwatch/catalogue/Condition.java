@@ -49,6 +49,8 @@ public enum Condition implements ConditionSpec {
     QUORUM_LOST(Concern.BOND, null, seconds(15), "the {term:cluster} has lost quorum", "Quorum loss"),
     QUORUM_MARGIN(Concern.BOND, seconds(30), null, "one more failure would lose quorum", "Quorum loss"),
     VOTER_UNWATCHED(Concern.BOND, seconds(30), null, "a voter is not watched", "Quorum loss"),
+    /** Its pending period outlasts the drain of a node, during which pods may share another. */
+    VOTERS_SHARE_HOST(Concern.BOND, minutes(30), null, "the loss of one host would lose quorum", "Quorum loss"),
 
     HISTORY_REWRITTEN(
             Concern.RAFT, null, AT_ONCE, Severity.CRITICAL, "committed entries were lost or skipped", "Lost data"),

@@ -38,6 +38,8 @@ public enum WorsenedByRestart implements Word {
                     QUORUM_WRITES_LOST -> NONE;
             // It counts outages that are over, and a restart may be what ends them.
             case OUTAGES_REPEATED -> NONE;
+            // A restart is how a voter moves to another host.
+            case VOTERS_SHARE_HOST -> NONE;
             // The restore is over, and has lost nothing.
             case LOG_RESTARTED -> NONE;
             case FSYNC_SLOW, RESOURCES_OUTSIDE_BASELINE, BACKEND_COMMIT_SLOW -> PEER;

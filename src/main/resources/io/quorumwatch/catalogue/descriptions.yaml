@@ -21,6 +21,9 @@ quorum-lost: >-
   reach it, or if it does not rejoin after a restart.
 quorum-margin: The {term:cluster} has quorum, but cannot tolerate another failure. Do not restart a running {term:member}.
 voter-unwatched: The {term:cluster} lists a voter that is not in the agent's configuration, so its faults go unnoticed.
+voters-share-host: >-
+  One declared host runs more voters than the {term:cluster} can lose. This is not reported for a {term:cluster} that is wholly on one host,
+  or that cannot lose any voter.
 history-rewritten: >-
   A {term:member}'s {term:index} decreased without a restart, or {term:followers} were ahead of their {term:leader} in {raft-readings}
   consecutive scrapes.

@@ -31,6 +31,7 @@ public final class BondWatcher extends ConcernWatcher {
                         new Partition(), // a bond between two running members has dropped
                         new QuorumLost(quorum), // no majority of the voters is connected
                         new QuorumMargin(quorum), // one more failure would lose the quorum
+                        new VotersShareHost(), // the loss of one host would lose the quorum
                         new VoterUnwatched()); // the cluster lists a voter that the agent does not scrape
     }
 }

@@ -737,6 +737,12 @@ remedies:
       If you leave voters out on purpose, set the parameter committee-size.
     action: {inspect: [membership, process], of: none}
     then: {repair: agent}
+  voters-share-host:
+    brief: "Plan to spread these voters over several hosts: {detail.voters}."
+    step: >-
+      Plan to spread these voters over several hosts: {detail.voters}. Pods need an anti-affinity rule. Move a voter only when
+      `safe-to-restart` approves it. If they do not share a host, correct the key `host` in the agent's configuration.
+    action: {inspect: membership, of: none}
   voter-dropped.stopped: *voter-dropped
   shared-id.stopped:
     brief: Copy the data of {member}, and do not start it as it is beside another {term:leader}.

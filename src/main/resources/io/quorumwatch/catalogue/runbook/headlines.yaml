@@ -51,6 +51,7 @@ pod-pending: the pod of {subjects} {cannot} start
 voter-not-started: a newly added {term:member} {is} not running
 unmonitored-member-down: a {term:member} that the agent does not monitor {is} down
 voter-unwatched: the agent {is} not watching every voter
+voters-share-host: the loss of the host {detail.machine} would lose quorum
 split-at-start: its start may have left several {term:leaders}
 wrong-group: "{subjects} {is} in another {term:cluster}"
 connections-failing: new connections to {subjects} {are} failing

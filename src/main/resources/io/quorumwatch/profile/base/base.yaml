@@ -13,5 +13,5 @@ questions:
   members:
     ask: Are all {term:members} healthy?
     proof: members
-    also: [member-down, member-unstable, crash-loop, connections-failing, certificate-expiring, voter-unwatched]
+    also: [member-down, member-unstable, crash-loop, connections-failing, certificate-expiring, voter-unwatched, voters-share-host]
     figures: ["{members-serving} working"]

@@ -111,6 +111,7 @@ conditions:
   # The log is in memory.
   history-lost: off
   voter-unwatched: off
+  voters-share-host: off
   # Without a round period nothing says how soon work is due.
   commit-frozen: {warning: 30s}
   catalog-shift: on

@@ -316,6 +316,7 @@ conditions:
     summary: The number of nodes registered with the Elector differs from the cluster size
     description: The Elector computes the majority for an election from the registered nodes.
   voter-unwatched: off
+  voters-share-host: off
   elector-absent: on
   elector-multiple: on
   # Netsy counts neither heartbeats nor pending writes.

@@ -280,6 +280,8 @@ restart-advice:
     - {signal: synchronous, message: "{member} is a synchronous standby, so commits may wait until Patroni has chosen another."}
 
 conditions:
+  # Any one node can serve.
+  voters-share-host: off
   # A position falls by design, as after a failover.
   history-lost: off
   # Longer than a switchover. A failover takes up to ttl plus loop_wait.

@@ -16,6 +16,7 @@ conditions:
   quorum-lost: on
   quorum-margin: on
   voter-unwatched: {clear-after: 5s}
+  voters-share-host: on
   history-rewritten: on
   history-diverging: on
   # A deliberate restore looks the same and serves its clients.

@@ -350,6 +350,15 @@ public final class Scene {
         reload(plan.cluster().thresholds(), moved, newHistory ? DataLedger.EMPTY : ledger());
     }
 
+    /** A reload declares the host of each member in turn; a dash declares none. */
+    public void declaresHosts(List<String> hosts) {
+        List<MemberConfig> members = new ArrayList<>(plan.members());
+        for (int i = 0; i < hosts.size(); i++) {
+            members.set(i, members.get(i).withHost(hosts.get(i).equals("-") ? null : hosts.get(i)));
+        }
+        reload(plan.cluster().thresholds(), members, ledger());
+    }
+
     /** Discovery finds no member, and then all of them again. */
     public void discoveryIsBrieflyEmpty() {
         List<MemberConfig> members = plan.members();
