@@ -5,6 +5,7 @@ import io.quorumwatch.cli.RestartRequests.Outcome;
 import io.quorumwatch.cli.agent.AgentAddress;
 import io.quorumwatch.cli.console.CommandFailure;
 import io.quorumwatch.internal.JsonStreams;
+import io.quorumwatch.state.host.Placement;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -38,7 +39,12 @@ final class MemberRollRequests extends RollRequests {
         return new Target(name, null, List.of(member), List.of());
     }
 
-    private List<Member> dependents(JsonNode host) {
+    /** The list resolves no names, so it takes a machine with a name in one URL and an address in another for two hosts. */
+    private List<Member> dependents(JsonNode listed) {
+        String name = listed.path("host").asText();
+        JsonNode host = Placement.isLoopback(Placement.normalize(name))
+                ? listed
+                : answer(new HostClient(requests(""), List.of(name), List.of()).describe());
         return JsonStreams.values(host.path("members"))
                 .filter(each -> cluster.equals(each.path("store").textValue()))
                 .map(RollRequests::member)

@@ -36,9 +36,12 @@ class RollCommandTest {
         agent.says("/api/v1/hosts", 200, """
                 {"hosts": [
                   {"host": "db-1", "declared": true, "members": [
-                    {"cluster": "kv", "member": "m1", "address": "10.0.0.1"},
-                    {"cluster": "orders", "member": "pg", "store": "kv"}]},
+                    {"cluster": "kv", "member": "m1", "address": "10.0.0.1"}]},
                   {"host": "m2", "declared": false, "members": [{"cluster": "kv", "member": "m2", "address": "10.0.0.2"}]}]}""");
+        // Only the request for one host, with all its names, finds the dependent.
+        agent.says("/api/v1/hosts/db-1", 200, """
+                {"members": [{"cluster": "orders", "member": "pg", "store": "kv"}]}""");
+        agent.says("/api/v1/hosts/m2", 200, "{\"members\": []}");
         agent.says(KV + "/safe-to-restart", 200, "{\"safe\": true}");
     }
 
