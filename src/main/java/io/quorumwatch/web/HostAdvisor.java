@@ -47,7 +47,7 @@ final class HostAdvisor {
                 .map(advice -> {
                     Instant now = clock.wall();
                     HostJson json = new HostJson(directory, reservations.active(now), now);
-                    return advice.toJson(json.reservation(query.namesWith(scope.match())), now);
+                    return advice.toJson(json.reservation(query.namesWith(scope.match(), directory)), now);
                 });
     }
 
@@ -63,7 +63,7 @@ final class HostAdvisor {
         return checked.andThen(done -> checks--).map(members -> {
             Instant now = clock.wall();
             List<Reservation> others = reservations.active(now).stream()
-                    .filter(scope.isOwn().negate())
+                    .filter(scope.isOwn(directory).negate())
                     .toList();
             String doubt = reservations.lacksMajority() ? RestartAdvice.UNKNOWN_RESERVATIONS : null;
             return new HostAdvice(scope, members)
@@ -80,7 +80,7 @@ final class HostAdvisor {
         Instant until = now.plus(wanted.length()).truncatedTo(ChronoUnit.SECONDS);
         return reservations
                 .hosts()
-                .reserve(advice.scope().claims(wanted.holder(), now, until), wanted.silence())
+                .reserve(advice.scope().claims(directory, wanted.holder(), now, until), wanted.silence())
                 .map(rivals -> advice.refusedBy(rivals, (rival, member) -> true));
     }
 }

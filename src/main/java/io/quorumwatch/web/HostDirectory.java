@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The hosts of the members that this agent and its fleet watch, from local snapshots and without any request. Thread-safe. */
 final class HostDirectory {
 
     private final ClusterDirectory clusters;
+    private final @Nullable FleetSources fleet;
 
     /**
      * Where everything runs at one time.
@@ -28,6 +30,14 @@ final class HostDirectory {
 
     HostDirectory(WebSources sources) {
         clusters = new ClusterDirectory(sources);
+        fleet = sources.fleet();
+    }
+
+    /** A host's normalized name as reservations have it. A fleet shares those, and a loopback address is another host for each agent. */
+    String reservedName(String name) {
+        return fleet != null && Placement.isLoopback(name)
+                ? name + "@" + fleet.transport().self()
+                : name;
     }
 
     Survey survey() {

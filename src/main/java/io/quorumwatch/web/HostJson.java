@@ -32,7 +32,11 @@ record HostJson(HostDirectory directory, List<Reservation> active, Instant now) 
                 .put(
                         "hosts",
                         new JsonArray(hosts.all().stream()
-                                .map(host -> host(host, host.names()))
+                                .map(host -> host(
+                                        host,
+                                        host.names().stream()
+                                                .map(directory::reservedName)
+                                                .toList()))
                                 .toList()))
                 .put("members_without_host", members(withoutHost))
                 .put("unknown_clusters", new JsonArray(survey.unknown()))

@@ -60,8 +60,10 @@ record HostQuery(String name, Set<String> names, Set<String> clusters, boolean i
     }
 
     /** The names under which the host may have been reserved. */
-    Set<String> namesWith(HostMatch match) {
-        return Stream.concat(names.stream(), match.names().stream()).collect(Collectors.toSet());
+    Set<String> namesWith(HostMatch match, HostDirectory directory) {
+        return Stream.concat(names.stream(), match.names().stream())
+                .map(directory::reservedName)
+                .collect(Collectors.toSet());
     }
 
     private static boolean isName(String text) {

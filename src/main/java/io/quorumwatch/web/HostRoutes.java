@@ -95,7 +95,8 @@ final class HostRoutes implements RouteSet {
             HostMatch match = query.findIn(directory.survey().hosts());
             boolean declared = match.members().stream().anyMatch(member -> member.declared() != null);
             JsonObject host = json().host(
-                            new Host(query.name(), declared, match.names(), match.members()), query.namesWith(match));
+                            new Host(query.name(), declared, match.names(), match.members()),
+                            query.namesWith(match, directory));
             if (match.members().isEmpty() && host.getValue("reservation") == null) {
                 throw HostScope.noMember(query);
             }
@@ -145,7 +146,7 @@ final class HostRoutes implements RouteSet {
     }
 
     private Set<String> names(HostQuery query) {
-        return query.namesWith(query.findIn(directory.survey().hosts()));
+        return query.namesWith(query.findIn(directory.survey().hosts()), directory);
     }
 
     private HostJson json() {

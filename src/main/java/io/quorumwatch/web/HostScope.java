@@ -87,16 +87,16 @@ record HostScope(HostQuery query, HostMatch match, SortedMap<String, List<String
     }
 
     /** Whether the reservation is part of this host's. */
-    Predicate<Reservation> isOwn() {
-        Set<String> names = query.namesWith(match);
+    Predicate<Reservation> isOwn(HostDirectory directory) {
+        Set<String> names = query.namesWith(match, directory);
         return each -> each.host() != null && each.host().isFor(names);
     }
 
-    /** One claim for each cluster. An alias is not stored, because several hosts may have it, as they have a loopback address. */
-    List<Reservation> claims(String holder, Instant from, Instant until) {
-        Stream<String> known = match.names().stream().filter(name -> !Placement.isLoopback(name));
+    /** One claim for each cluster. An alias is not stored, because several hosts may have it, as they have a container bridge's address. */
+    List<Reservation> claims(HostDirectory directory, String holder, Instant from, Instant until) {
         HostClaim host = new HostClaim(
-                Stream.concat(Stream.of(Placement.normalize(query.name())), known)
+                Stream.concat(Stream.of(Placement.normalize(query.name())), match.names().stream())
+                        .map(directory::reservedName)
                         .distinct()
                         .limit(MAX_STORED_NAMES)
                         .toList(),

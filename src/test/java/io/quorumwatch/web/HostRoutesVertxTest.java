@@ -279,6 +279,26 @@ class HostRoutesVertxTest {
     }
 
     @Test
+    void twoAgentsThatEachCallTheirHostLocalhostDoNotShareItsReservation() throws Exception {
+        String claim = "{'for':'1h','holder':'reboot'}";
+        String path = "hosts/localhost/reservation";
+        assertThat(fleet.send("a", "POST", path + "?alias=db-1", claim, WRITE).status())
+                .isEqualTo(201);
+
+        assertThat(fleet.send("b", "GET", "hosts/localhost/safe-to-restart?alias=db-2", "")
+                        .status())
+                .isEqualTo(409);
+        assertThat(fleet.send("b", "DELETE", path + "?alias=db-2&holder=reboot", "", WRITE)
+                        .body()
+                        .getBoolean("released"))
+                .isFalse();
+        assertThat(fleet.send("a", "DELETE", path + "?holder=reboot", "", WRITE)
+                        .body()
+                        .getBoolean("released"))
+                .isTrue();
+    }
+
+    @Test
     void theReserveTokenOnlyReservesAndReleasesByHolder() throws Exception {
         String claim = "{'for':'1h','holder':'ann','silence':true}";
         assertThat(fleet.send("c", "POST", "hosts/db-2/reservation", claim).status())
