@@ -62,6 +62,14 @@ class HostClientTest {
     }
 
     @Test
+    void sendsNoLoopbackNameThatCannotMatchAMember() {
+        says(ADVICE, 200, "{'safe':true,'message':'yes'}");
+
+        assertThat(run("--host=203.0.113.1", "--host=127.0.1.1").code()).isZero();
+        assertThat(agent.asked()).last().asString().doesNotContain("alias");
+    }
+
+    @Test
     void sendsFurtherNamesAndTheClusters() {
         says(ADVICE, 200, "{'safe':true,'message':'yes'}");
 
