@@ -77,6 +77,7 @@ final class ConfigJson implements ConfigReport {
                 config.maintenance().stream().map(ConfigWords::work).toList());
         agent.put("fleet", ConfigWords.fleet(config.fleet()));
         agent.put("writable", config.http().writeTokenFile() != null);
+        agent.put("reserve_token", config.http().reserveTokenFile() != null);
         lines.write(agent);
         config.clusters().forEach(this::cluster);
     }
@@ -153,6 +154,7 @@ final class ConfigJson implements ConfigReport {
         object.put("member", member.name());
         object.put("role", member.role());
         object.put("metrics", member.metrics() == null ? null : ConfigWords.url(cluster, member.metrics()));
+        object.put("host", member.host());
         object.put("logs", member.logs() == null ? null : ConfigWords.logs(member.logs()));
         return object;
     }

@@ -81,6 +81,9 @@ final class ConfigText implements ConfigReport {
         if (config.http().writeTokenFile() != null) {
             out.println("  writes    maintenance windows, with the bearer token");
         }
+        if (config.http().reserveTokenFile() != null) {
+            out.println("  writes    restart reservations, with the reserve token");
+        }
         if (!config.http().acknowledgeUsers().isEmpty()) {
             out.printf(
                     "  writes    acknowledgements, with the login of %s%n",
@@ -175,7 +178,8 @@ final class ConfigText implements ConfigReport {
         String logs = member.logs() == null ? "" : ", logs: " + ConfigWords.logs(member.logs());
         Object metrics = member.metrics() == null ? "no metrics URL" : ConfigWords.url(cluster, member.metrics());
         String name = Urls.isUnreadHost(member.name()) ? "(named after its URL)" : member.name();
-        out.printf("  member    %s, %s, %s%s%n", name, member.role(), metrics, logs);
+        String host = member.host() == null ? "" : ", host: " + member.host();
+        out.printf("  member    %s, %s, %s%s%s%n", name, member.role(), metrics, host, logs);
     }
 
     private static String listen(AgentConfig.HttpSettings http, @Nullable WebConfig web) {

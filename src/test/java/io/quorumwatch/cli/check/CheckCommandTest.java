@@ -91,6 +91,21 @@ class CheckCommandTest {
     }
 
     @Test
+    void showsDeclaredHostsAndThatThereIsAReserveToken() throws IOException {
+        Files.writeString(directory.resolve("reserve.token"), "reserve-secret-0123456789");
+        String file = write("http: {reserve-token-file: reserve.token}\n"
+                        + GOOD.replace("name: s1,", "name: s1, host: db-1,"))
+                .toString();
+
+        assertThat(String.join("\n", cli.run("check", file).outLines()))
+                .contains("restart reservations, with the reserve token", "/metrics, host: db-1, logs:")
+                .doesNotContain("reserve-secret");
+        assertThat(String.join("\n", cli.run("check", "--format", "json", file).outLines()))
+                .contains("\"reserve_token\":true", "\"host\":\"db-1\"")
+                .doesNotContain("reserve-secret");
+    }
+
+    @Test
     void printsJsonLinesForPrograms() throws IOException {
         Ended ended =
                 cli.run("check", "--format", "json", "--config", write(GOOD).toString());
