@@ -203,9 +203,13 @@ final class PagingWorld {
                 || unreliable.stream().anyMatch(each -> each.kind == ReceiverConfig.Kind.ALERTMANAGER);
     }
 
+    boolean hasLesserPage() {
+        return !lesser.isEmpty();
+    }
+
     /** Whether a fleet's lesser page depends on one agent, so that it opens or reopens when the cluster changes its owner. */
     boolean hasLesserPageWithOneWitness() {
-        return layout.fleet() && !lesser.isEmpty() && witnesses.size() == 1;
+        return layout.fleet() && hasLesserPage() && witnesses.size() == 1;
     }
 
     void beginOutage(List<String> failing) {

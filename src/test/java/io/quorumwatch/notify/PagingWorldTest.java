@@ -199,7 +199,8 @@ class PagingWorldTest {
                 + switch (disturbance) {
                     // The isolated agent pages for itself, and again when it sees that the cluster is down.
                     case ONE_ISOLATED -> 2;
-                    case REPLACED -> world.stateLostAt.isAfter(since) ? 1 : 0;
+                    // Each page that was open comes again.
+                    case REPLACED -> world.stateLostAt.isAfter(since) ? (world.hasLesserPage() ? 2 : 1) : 0;
                     default -> 0;
                 };
     }
