@@ -1,7 +1,6 @@
 package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.IncidentCondition;
-import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.notify.Transport.Destination;
@@ -10,7 +9,6 @@ import io.quorumwatch.notify.agent.DeliveryGate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
@@ -36,11 +34,11 @@ public final class DeliveryContext {
     private final Map<String, Destination> destinations = new HashMap<>();
 
     private final Map<String, StoreOutage> storeOutages = new HashMap<>();
+    private final Map<String, Instant> recoveries = new HashMap<>();
 
     private IncidentActivity activity = new IncidentActivity();
     private Consumer<MessageEvent> messages = event -> {};
     private Map<Receiver, String> names = Map.of();
-    private List<Maintenance> windows = List.of();
     private BiPredicate<Receiver, IncidentCondition> confirmedFailures = (receiver, failure) -> true;
 
     /** Creates it; {@code contexts} takes an alias and a cluster. */
@@ -71,17 +69,6 @@ public final class DeliveryContext {
 
     void useNames(Map<Receiver, String> current) {
         names = current;
-    }
-
-    void useWindows(List<Maintenance> current) {
-        windows = current;
-    }
-
-    /** Whether a window covers the cluster or a member of it now, even if an outage has suspended it. A reservation is no window. */
-    boolean isUnderWindow(String cluster) {
-        Instant now = clock.wall();
-        return windows.stream()
-                .anyMatch(each -> !each.restart() && each.isOn(cluster) && each.hasBegun(now) && !each.isOver(now));
     }
 
     void useConfirmedFailures(BiPredicate<Receiver, IncidentCondition> confirmed) {
@@ -149,6 +136,16 @@ public final class DeliveryContext {
     /** The latest outage of each store, which the dispatcher keeps up to date. */
     Map<String, StoreOutage> storeOutages() {
         return storeOutages;
+    }
+
+    /** Whether other clusters depend on this one, and it has had a proven outage. */
+    public boolean isStore(String cluster) {
+        return storeOutages.containsKey(cluster);
+    }
+
+    /** When each cluster's latest outage that is over has ended, which the dispatcher keeps up to date. */
+    Map<String, Instant> recoveries() {
+        return recoveries;
     }
 
     AlertIdentities identities() {

@@ -4,6 +4,7 @@ import io.quorumwatch.notify.DeliveryFailure.Scope;
 import io.quorumwatch.notify.Transport.Destination;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,11 @@ public interface DeliveryProtocol {
     /** Whether the page of a store {@linkplain FoldRule stands for those of its dependents} at this receiver. */
     default boolean foldsPages() {
         return false;
+    }
+
+    /** Whether the receiver, which has accepted the page of the store's outage with this start, is known not to have suppressed it. */
+    default boolean hasPassedOn(String store, Instant outageStart) {
+        return true;
     }
 
     /** Returns what the receiver gets of a page for which that of this store stands, or null for nothing. */

@@ -2,13 +2,13 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
+import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.config.alerting.AlertLabels;
-import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.incident.journal.Untold;
@@ -101,11 +101,6 @@ final class Dispatcher {
         shared.useMessageListener(listener);
     }
 
-    /** Replaces the maintenance windows of all clusters. */
-    void useWindows(List<Maintenance> windows) {
-        shared.useWindows(windows);
-    }
-
     /** Notifies these receivers from now on. A new one gets all open alerts. */
     void configure(NotifySettings settings) {
         runbook = settings.runbookUrl();
@@ -137,7 +132,10 @@ final class Dispatcher {
         }
         Stream.concat(journal.resolved().stream(), incidents.stream())
                 .sorted(Comparator.comparing(Incident::at))
-                .forEach(this::noteOutage);
+                .forEach(incident -> {
+                    noteOutage(incident);
+                    noteRecovery(incident);
+                });
         unrecorded.restore(stored);
         if (unrecorded.mayExist()) {
             // The alert about the unwritable disk is the likeliest to have no record.
@@ -178,6 +176,7 @@ final class Dispatcher {
         plans = watched.stream().collect(Collectors.toMap(WatchPlan::watched, plan -> plan));
         dependents = Stores.dependents(watched);
         shared.storeOutages().keySet().retainAll(dependents.keySet());
+        shared.recoveries().keySet().retainAll(plans.keySet());
         open.all().stream()
                 .map(Change::incident)
                 .filter(each -> dependents.containsKey(each.watched()))
@@ -210,7 +209,15 @@ final class Dispatcher {
             if (dependents.containsKey(change.incident().watched())) {
                 noteOutage(change.incident());
             }
+            noteRecovery(change.incident());
             apply(change, heldUntilNanos);
+        }
+    }
+
+    private void noteRecovery(Incident incident) {
+        Outage outage = incident.outage();
+        if (outage != null && outage.endedAt() != null) {
+            shared.recoveries().put(incident.watched(), outage.endedAt());
         }
     }
 

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the page of a store stands for that of a cluster that depends on it. Pure. {@link FoldedPages} adds that the receiver must have
@@ -27,8 +28,9 @@ import java.util.stream.Stream;
  *
  * @param incident that of the dependent
  * @param plan that of the dependent
+ * @param recoveredAt when the dependent's latest outage that is over has ended; null if none is known
  */
-record FoldRule(Incident incident, WatchPlan plan) {
+record FoldRule(Incident incident, WatchPlan plan, @Nullable Instant recoveredAt) {
 
     /** Two signs of one event can be dated this far apart. */
     private static final Duration NOTICED_WITHIN = Duration.ofSeconds(30);
@@ -44,10 +46,7 @@ record FoldRule(Incident incident, WatchPlan plan) {
 
     /** Whether this outage of the store stands for the incident's page to on-call. */
     boolean foldsInto(StoreOutage outage, WatchPlan store, Instant now) {
-        Instant overSince = outage.overSince();
-        // The absolute value keeps a step back of the clock from extending the wait without a limit.
-        boolean overdue =
-                overSince != null && Duration.between(overSince, now).abs().compareTo(RETURN_WITHIN) >= 0;
+        boolean overdue = outage.servedUntil(now).compareTo(RETURN_WITHIN) >= 0;
         return isExplained()
                 && !outage.planned()
                 && plan.cluster()
@@ -57,7 +56,7 @@ record FoldRule(Incident incident, WatchPlan plan) {
                 && pages().allMatch(page -> page.severity().compareTo(outage.severity()) <= 0)
                 && pages().allMatch(page ->
                         beganWith(outage, startOf(page)) || (isOfOutage(page) && hungUntilReturn(outage)))
-                && (isRecovering() || !(overdue || (hasFailedAgain() && !hungUntilReturn(outage))));
+                && (isRecovering() || !(overdue || (hasFailedAgain(outage) && !hungUntilReturn(outage))));
     }
 
     /** Whether an outage of the store can account for all that pages, whenever it began. */
@@ -101,10 +100,13 @@ record FoldRule(Incident incident, WatchPlan plan) {
                         .anyMatch(each -> !followsFromStore(each));
     }
 
-    /** A failure after the cluster has served is another fault, although its outage keeps its start. */
-    private boolean hasFailedAgain() {
+    /** A failure after the cluster has served is another fault, whether or not its first outage has ended. */
+    private boolean hasFailedAgain(StoreOutage store) {
         Outage outage = incident.outage();
-        return outage != null && outage.open() && outage.intermittent() && outage.servingSince() == null;
+        return outage != null
+                && outage.open()
+                && outage.servingSince() == null
+                && (outage.intermittent() || (recoveredAt != null && recoveredAt.isAfter(store.startedAt())));
     }
 
     /**

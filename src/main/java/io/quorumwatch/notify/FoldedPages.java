@@ -12,11 +12,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the {@link FoldRule} to one pager's pages. A page is folded only if that pager has accepted the store's page when the
+ * Applies the {@link FoldRule} to one pager's pages. A page is folded only if that pager has passed the store's page on when the
  * dependent's falls due, so no page waits for another. The decision is derived again every second, and is neither stored nor shared.
  */
 final class FoldedPages {
@@ -40,11 +41,11 @@ final class FoldedPages {
         /** Whether the decision has changed or withheld a page. */
         boolean applied;
 
-        Dependent(AlertRules rules, WatchPlan plan, String store, Runnable reconcile) {
+        Dependent(AlertRules rules, FoldRule rule, String store, Runnable reconcile) {
             this.rules = rules;
             this.store = store;
             this.reconcile = reconcile;
-            rule = new FoldRule(rules.incident(), plan);
+            this.rule = rule;
         }
 
         boolean isFolded() {
@@ -78,7 +79,9 @@ final class FoldedPages {
                 && store != null
                 && protocol.foldsPages()
                 && !rules.incident().resolved()) {
-            Dependent next = new Dependent(rules, plan, store, reconcile);
+            FoldRule rule =
+                    new FoldRule(rules.incident(), plan, shared.recoveries().get(plan.watched()));
+            Dependent next = new Dependent(rules, rule, store, reconcile);
             next.decision = decide(next, before != null && before.isFolded());
             byAlias.put(alias, next);
         }
@@ -154,7 +157,11 @@ final class FoldedPages {
                             DeliveryReason.FOLDED,
                             overSince == null
                                     ? null
-                                    : overSince.plus(FoldRule.RETURN_WITHIN).truncatedTo(ChronoUnit.SECONDS),
+                                    : overSince
+                                            .plus(FoldRule.RETURN_WITHIN)
+                                            .minus(Objects.requireNonNull(outage)
+                                                    .served())
+                                            .truncatedTo(ChronoUnit.SECONDS),
                             Effect.HIDES_FAULT);
                 });
     }
@@ -188,9 +195,8 @@ final class FoldedPages {
                 shared.context(dependent.store, dependent.store).conditions().plan();
         boolean folds = outage != null
                 && store != null
-                && !shared.isUnderWindow(dependent.store)
                 && rule.foldsInto(outage, store, shared.clock().wall())
-                && hasPageOf(dependent.store, outage);
+                && (wasFolded || hasPageOf(dependent.store, outage));
         return folds ? Decision.FOLD : Decision.PAGE;
     }
 
@@ -201,8 +207,9 @@ final class FoldedPages {
 
     private boolean hasPageOf(String store, StoreOutage outage) {
         notePagedOutage(table.get(store, Channel.OUTAGE.key()));
-        return outage.startedAt().equals(pagedOutages.get(store))
+        boolean accepted = outage.startedAt().equals(pagedOutages.get(store))
                 || receipts.hasPageSince(store, Channel.OUTAGE, outage.startedAt());
+        return accepted && protocol.hasPassedOn(store, outage.startedAt());
     }
 
     private void notePagedOutages() {

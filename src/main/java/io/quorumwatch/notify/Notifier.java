@@ -7,7 +7,6 @@ import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
 import io.quorumwatch.config.AgentConfig.NotifySettings;
 import io.quorumwatch.config.ReceiverConfig;
-import io.quorumwatch.config.alerting.Maintenance;
 import io.quorumwatch.incident.activity.IncidentActivity;
 import io.quorumwatch.incident.journal.Remembered;
 import io.quorumwatch.internal.disk.StateDirectory;
@@ -56,7 +55,6 @@ public final class Notifier extends VerticleBase {
     private @Nullable Dispatcher dispatcher;
     private @Nullable MessageConsumer<Incident> incidents;
     private @Nullable MessageConsumer<WaitResults> waits;
-    private @Nullable MessageConsumer<List<Maintenance>> windows;
     private @Nullable PollLoop loop;
 
     public Notifier(
@@ -114,18 +112,16 @@ public final class Notifier extends VerticleBase {
         loop.start(Duration.ZERO, LoopMonitor.REST_PERIOD);
         incidents = vertx.eventBus().localConsumer(Addresses.INCIDENT, message -> started.update(message.body()));
         waits = LocalChannel.WAITS.subscribe(vertx.eventBus(), started::update);
-        windows = LocalChannel.WINDOWS.subscribe(vertx.eventBus(), started::useWindows);
-        return Future.all(incidents.completion(), waits.completion(), windows.completion());
+        return Future.all(incidents.completion(), waits.completion());
     }
 
     @Override
     public Future<?> stop() {
-        if (loop == null || incidents == null || waits == null || windows == null || dispatcher == null) {
+        if (loop == null || incidents == null || waits == null || dispatcher == null) {
             return Future.succeededFuture();
         }
         loop.stop();
-        Future<?> sent =
-                Future.join(incidents.unregister(), waits.unregister(), windows.unregister(), dispatcher.stop());
+        Future<?> sent = Future.join(incidents.unregister(), waits.unregister(), dispatcher.stop());
         return Deadlines.within(STOP_TIMEOUT, "send the last notifications", sent)
                 .transform(stopped -> OnContext.run(context, this::release));
     }

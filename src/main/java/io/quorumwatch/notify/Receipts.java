@@ -111,7 +111,11 @@ public record Receipts(Receiver receiver, DeliveryGate gate) {
     }
 
     public boolean hasMark(Alert alert, String name, Instant time) {
-        return gate.hasReceipt(alert.cluster(), receiver.id() + key(alert.channel(), name), time);
+        return hasMark(alert.cluster(), alert.channel(), name, time);
+    }
+
+    public boolean hasMark(String cluster, Channel channel, String name, Instant time) {
+        return gate.hasReceipt(cluster, receiver.id() + key(channel, name), time);
     }
 
     /** Whether a webhook has got a later incident, but no resolution since this one opened. */

@@ -5,6 +5,7 @@ import io.quorumwatch.bus.Incident;
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Severity;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Objects;
@@ -17,12 +18,14 @@ import org.jspecify.annotations.Nullable;
  * @param severity that of its page
  * @param planned whether a maintenance window covers it
  * @param overSince since when the store is no longer proven down; null while it is
+ * @param served how long it was not proven down before its latest relapse
  */
 record StoreOutage(
         Instant startedAt,
         Severity severity,
         boolean planned,
-        @Nullable Instant overSince) {
+        @Nullable Instant overSince,
+        Duration served) {
 
     /** Returns the store's latest outage after a change of its incident, or null if it has had none. */
     static @Nullable StoreOutage next(@Nullable StoreOutage before, Incident incident) {
@@ -36,7 +39,10 @@ record StoreOutage(
                 outage.startedAt(),
                 condition == null ? Severity.PAGE : condition.severity(),
                 (condition != null && condition.firing()) ? !condition.unplanned() : (same != null && same.planned),
-                same != null && !isDown(incident, outage) ? same.overSince : null);
+                same != null && !isDown(incident, outage) ? same.overSince : null,
+                same == null
+                        ? Duration.ZERO
+                        : isDown(incident, outage) ? same.servedUntil(incident.at()) : same.served);
         return isDown(incident, outage)
                 ? known
                 : known.overAt(Stream.of(outage.servingSince(), outage.endedAt(), incident.at())
@@ -55,6 +61,13 @@ record StoreOutage(
 
     /** Returns it as over since this time, unless it already is. */
     StoreOutage overAt(Instant time) {
-        return overSince != null ? this : new StoreOutage(startedAt, severity, planned, time);
+        return overSince != null ? this : new StoreOutage(startedAt, severity, planned, time, served);
+    }
+
+    /** Returns all the time in which the store was not proven down. A step back of the clock adds to it, so that no wait is without a limit. */
+    Duration servedUntil(Instant time) {
+        return overSince == null
+                ? served
+                : served.plus(Duration.between(overSince, time).abs());
     }
 }

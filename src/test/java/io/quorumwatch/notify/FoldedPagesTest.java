@@ -14,14 +14,14 @@ import io.quorumwatch.bus.Outage;
 import io.quorumwatch.bus.Resolution;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.config.ClusterConfig;
-import io.quorumwatch.config.alerting.Maintenance;
+import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -34,6 +34,7 @@ class FoldedPagesTest {
 
     private final Simulation world = new Simulation(1, "kv");
     private final OnCallPerson person = new OnCallPerson(world);
+    private final List<Incident> resolved = new ArrayList<>();
     private Durations durations = Durations.ZERO;
 
     FoldedPagesTest() {
@@ -166,12 +167,16 @@ class FoldedPagesTest {
         recover("kv");
         run(60);
         if (agentRestarts) {
-            world.restart(world.agent());
+            world.kill(world.agent());
+            world.agent().start(world.journal(Untold.NOTHING, resolved), false);
+            world.agent().dispatcher().update(open("db"));
+            run(40);
+            assertThat(person.byAlertmanager).hasSize(1);
         } else {
             run(58);
             assertWoken("kv");
         }
-        run(agentRestarts ? 68 : 10);
+        run(agentRestarts ? 28 : 10);
 
         assertWoken("kv", "db");
     }
@@ -265,20 +270,68 @@ class FoldedPagesTest {
         "kv, 0, 600, true, true",
         "other, 0, 600, false, true"
     })
-    void aWindowThatTheStoresOutageSuspendsPreventsTheFold(
-            String cluster, int fromSeconds, int untilSeconds, boolean reservation, boolean folded) {
-        Maintenance window = new Maintenance(
-                Set.of(cluster),
-                Set.of("m0"),
-                now().plusSeconds(fromSeconds),
-                now().plusSeconds(untilSeconds),
-                false,
-                null,
-                reservation);
-        world.agent().dispatcher().useWindows(List.of(window));
+    @Test
+    void aStoreThatIsSilencedBeforeItsPageStandsForNothingAtAlertmanager() {
+        person.silence("kv");
+
         bothGoDown();
 
-        assertWoken(folded ? new String[] {"kv"} : new String[] {"kv", "db"});
+        assertThat(person.byAlertmanager).extracting(OnCallPerson.Page::cluster).containsExactly("db");
+        assertThat(person.byPagerDuty).extracting(OnCallPerson.Page::cluster).containsExactly("kv");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void silencingTheStoresPageAfterItHasWokenThePersonKeepsTheFold(boolean agentRestarts) {
+        down("kv", Outage.starting(now(), true));
+        run(20);
+        person.silence("kv");
+        down("db", Outage.starting(now(), true));
+        run(60);
+        if (agentRestarts) {
+            world.restart(world.agent());
+        }
+        run(300);
+
+        assertWoken("kv");
+    }
+
+    @Test
+    void anAlertmanagerWhoseAlertsCannotBeReadGetsBothPages() {
+        world.alertmanager.refusesGet = true;
+
+        bothGoDown();
+
+        assertThat(person.byAlertmanager).extracting(OnCallPerson.Page::cluster).containsExactly("kv", "db");
+    }
+
+    @Test
+    void aStoreThatKeepsRelapsingUsesUpTheTwoMinutes() {
+        bothGoDown();
+        for (int seconds : List.of(97, 20)) {
+            publish("kv", outageOf("kv").withServingSince(now()), Service.SERVING, List.of());
+            run(seconds);
+            down("kv", outageOf("kv").withServingSince(null));
+            run(3);
+        }
+        assertWoken("kv");
+
+        publish("kv", outageOf("kv").withServingSince(now()), Service.SERVING, List.of());
+        run(15);
+        assertWoken("kv", "db");
+    }
+
+    @Test
+    void aSecondOutageOfTheDependentPagesAtOnce() {
+        bothGoDown();
+        recover("kv");
+        recover("db");
+        run(20);
+
+        down("db", Outage.starting(now(), true));
+        run(10);
+
+        assertWoken("kv", "db");
     }
 
     @Test
@@ -365,7 +418,10 @@ class FoldedPagesTest {
     }
 
     private void recover(String cluster) {
-        world.publish(open(cluster).withOutage(outageOf(cluster).ended(now())).resolvedAs(Resolution.RECOVERED, now()));
+        Incident ended =
+                open(cluster).withOutage(outageOf(cluster).ended(now())).resolvedAs(Resolution.RECOVERED, now());
+        resolved.add(ended);
+        world.publish(ended);
     }
 
     private Incident open(String cluster) {

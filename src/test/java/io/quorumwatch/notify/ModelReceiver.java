@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -101,6 +102,7 @@ final class ModelReceiver {
     /** Who sent that request, if the agents are independent. Each of them has its own incidents, and resolves only those in chat or mail. */
     String sender = "";
 
+    Predicate<Message> silenced = alert -> false;
     Consumer<Message> observer = message -> {};
     int requests;
 
@@ -165,7 +167,13 @@ final class ModelReceiver {
         return refusesGet || (mode != Mode.WORKS && mode != Mode.TIMES_OUT)
                 ? Future.failedFuture("no list")
                 : Future.succeededFuture(
-                        new JsonArray(open().stream().map(Message::json).toList()).encode());
+                        new JsonArray(open().stream().map(this::listed).toList()).encode());
+    }
+
+    private JsonObject listed(Message alert) {
+        return alert.json()
+                .copy()
+                .put("status", JsonObject.of("state", silenced.test(alert) ? "suppressed" : "active"));
     }
 
     /** A person resolves the alert. */

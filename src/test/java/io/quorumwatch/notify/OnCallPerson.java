@@ -44,6 +44,7 @@ final class OnCallPerson {
 
     OnCallPerson(Simulation world) {
         alertmanager = world.alertmanager;
+        alertmanager.silenced = this::isSilenced;
         world.pagerDuty.observer = this::pagerDutyEvent;
     }
 
@@ -52,6 +53,11 @@ final class OnCallPerson {
         alertmanager.open().stream()
                 .filter(alert -> alert.severity().pages())
                 .forEach(alert -> silences.add(labels(alert)));
+    }
+
+    /** Silences every alert of the cluster, as before planned work. */
+    void silence(String cluster) {
+        silences.add(Set.of(Map.entry("watched", cluster)));
     }
 
     void expireSilences() {

@@ -3,6 +3,7 @@ package io.quorumwatch.cli.check;
 import io.quorumwatch.bus.Audience;
 import io.quorumwatch.bus.Severity;
 import io.quorumwatch.catalogue.ConditionSpec;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.Timing;
 import io.quorumwatch.catalogue.WatchPlan;
 import io.quorumwatch.config.AgentConfig;
@@ -13,6 +14,7 @@ import io.quorumwatch.config.alerting.ReceiverMatch;
 import io.quorumwatch.profile.Profiles;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +40,7 @@ final class RoutingWarnings {
                         "no cluster matches " + receiver.match()));
             }
         }
+        warnOfUnfoldedPages(config, warnings);
         List<ReceiverConfig> paged =
                 receivers.stream().filter(RoutingWarnings::takesPages).toList();
         if (!receivers.isEmpty()
@@ -48,6 +51,32 @@ final class RoutingWarnings {
                             warnOfLostPages(profiles.profile(cluster).plan(cluster), paged, labels, warnings));
         }
         return warnings;
+    }
+
+    /** Only a pager folds pages. Different labels are right for different teams, but also come about by accident. */
+    private static void warnOfUnfoldedPages(AgentConfig config, List<ConfigWarning> warnings) {
+        if (config.notification().receivers().stream()
+                .noneMatch(each -> each.kind() == ReceiverConfig.Kind.PAGERDUTY
+                        || each.kind() == ReceiverConfig.Kind.ALERTMANAGER)) {
+            return;
+        }
+        Map<String, Map<String, String>> labels = config.clusters().stream()
+                .collect(Collectors.toMap(
+                        ClusterConfig::name, each -> each.options().labels()));
+        if (labels.values().stream().distinct().count() < 2) {
+            return;
+        }
+        Profiles profiles = Profiles.load();
+        for (ClusterConfig cluster : config.clusters()) {
+            String store = Stores.of(profiles.profile(cluster).plan(cluster));
+            if (labels.containsKey(store) && !cluster.options().labels().equals(labels.get(store))) {
+                warnings.add(new ConfigWarning(
+                        cluster.name(),
+                        "labels_prevent_fold",
+                        "its labels differ from those of its store " + store + ", so an outage of " + store
+                                + " pages for both"));
+            }
+        }
     }
 
     /** Alertmanager notifies of a new label set, and not of a new text. */

@@ -13,7 +13,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>If the lookup fails or exceeds 2 MiB, resolutions are repeated.
  */
-record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
+record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels, Set<Map<String, ?>> audible) {
 
     /** Enough for several hundred alerts. */
     private static final int MAX_BYTES = 2 << 20;
@@ -46,21 +48,34 @@ record ActiveAlerts(Map<Map<String, ?>, Instant> expiryByLabels) {
 
     private static ActiveAlerts parse(String body) {
         Map<Map<String, ?>, Instant> expiries = new HashMap<>();
+        Set<Map<String, ?>> audible = new HashSet<>();
         JsonArray alerts = PrivateJson.array(body);
         for (int i = 0; i < alerts.size(); i++) {
             JsonObject alert = alerts.getJsonObject(i);
-            expiries.put(
-                    alert.getJsonObject("labels").getMap(),
-                    OffsetDateTime.parse(alert.getString("endsAt")).toInstant());
+            Map<String, ?> labels = alert.getJsonObject("labels").getMap();
+            expiries.put(labels, OffsetDateTime.parse(alert.getString("endsAt")).toInstant());
+            if ("active".equals(alert.getJsonObject("status", new JsonObject()).getString("state"))) {
+                audible.add(labels);
+            }
         }
-        return new ActiveAlerts(expiries);
+        return new ActiveAlerts(expiries, audible);
     }
 
-    /** Returns when the alert with these labels expires, or null if none fires. Alertmanager drops a label without a value. */
+    /** Returns when the alert with these labels expires, or null if none fires. */
     @Nullable
     Instant expiryOf(Alert alert) {
+        return expiryByLabels.get(labelsOf(alert));
+    }
+
+    /** Whether the alert fires, and is neither silenced nor inhibited. */
+    boolean isAudible(Alert alert) {
+        return audible.contains(labelsOf(alert));
+    }
+
+    /** Alertmanager drops a label without a value. */
+    private static Map<String, String> labelsOf(Alert alert) {
         Map<String, String> labels = new HashMap<>(AlertText.labels(alert));
         labels.values().removeIf(String::isEmpty);
-        return expiryByLabels.get(labels);
+        return labels;
     }
 }

@@ -56,6 +56,8 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     private final LabelSets labelSets;
     private final RestoredAlerts restored;
     private final ReceiverClock receiverClock;
+    private final StorePages storePages;
+    private @Nullable Destination current;
     private boolean clockRead;
     private long nextClockCorrectionNanos;
 
@@ -68,6 +70,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         labelSets = new LabelSets(table, outbox.receipts());
         restored = new RestoredAlerts(table, shared);
         receiverClock = new ReceiverClock(shared.clock());
+        storePages = new StorePages(outbox, transport);
     }
 
     @Override
@@ -95,6 +98,11 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     @Override
     public boolean foldsPages() {
         return true;
+    }
+
+    @Override
+    public boolean hasPassedOn(String store, Instant outageStart) {
+        return storePages.wasAudible(store, outageStart);
     }
 
     /** The alert keeps its other labels, which inhibit the generated rules. */
@@ -241,6 +249,14 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     @Override
     public void tick() {
         restored.holdAfterLongPause();
+        if (current != null) {
+            storePages.lookUpIfDue(current);
+        }
+    }
+
+    @Override
+    public void useDestination(Destination destination) {
+        current = destination;
     }
 
     @Override

@@ -60,6 +60,23 @@ class RoutingWarningsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"storage, alertmanagers, false", "payments, alertmanagers, true", "payments, slack, false"})
+    void warnsOfADependentWhoseLabelsPreventEveryFold(String team, String receiver, boolean warns) throws Exception {
+        AgentConfig config =
+                Agents.loadConfig(Files.writeString(directory.resolve("config.yaml"), """
+                clusters:
+                  - {name: kv, profile: etcd, members: ["m0.invalid:2379"], labels: {team: storage}}
+                  - {name: db, profile: patroni, parameters: {dcs: kv}, members: ["m1.invalid:8008"], labels: {team: %s}}
+                notify: {%s: "https://hooks.example.org/path"}
+                """.formatted(team, receiver)));
+
+        assertThat(ConfigWarning.of(config, Instant.EPOCH).stream()
+                        .anyMatch(
+                                each -> each.key().equals("db") && each.reason().equals("labels_prevent_fold")))
+                .isEqualTo(warns);
+    }
+
+    @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             {slack: {url: URL, match: {audience: oncall}}}        | on-call
             {slack: {url: URL, match: {cluster: []}}}             | at least one value
