@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Says which host each member is on. Members that share a declared host or an address are on one host, and a member without a declared
- * host is also on the declared host that it is named after. Names are compared as text. Immutable.
+ * host is also on the host that it is named after. Names are compared as text. Immutable.
  */
 public final class Hosts {
 
@@ -33,7 +33,7 @@ public final class Hosts {
 
     private final List<Placement> placements;
     private final Set<String> declared;
-    private final Set<String> gateways;
+    private final Set<String> addresses;
     private final List<Host> all;
     private final Map<List<String>, Host> byMember = new HashMap<>();
 
@@ -42,7 +42,11 @@ public final class Hosts {
         declared = placements.stream()
                 .flatMap(each -> Stream.ofNullable(each.declared()))
                 .collect(Collectors.toSet());
-        gateways = gateways(placements);
+        Set<String> gateways = gateways(placements);
+        addresses = placements.stream()
+                .flatMap(each -> Stream.ofNullable(each.address()))
+                .filter(address -> !gateways.contains(address))
+                .collect(Collectors.toSet());
         all = group();
         all.forEach(host -> host.members().forEach(each -> byMember.put(List.of(each.cluster(), each.member()), host)));
     }
@@ -124,8 +128,8 @@ public final class Hosts {
     private List<String> labels(Placement member) {
         return Stream.of(
                         Stream.ofNullable(member.declared()),
-                        namesakes(member).filter(declared::contains),
-                        Stream.ofNullable(member.address()).filter(address -> !gateways.contains(address)))
+                        namesakes(member).filter(name -> declared.contains(name) || addresses.contains(name)),
+                        Stream.ofNullable(member.address()).filter(addresses::contains))
                 .flatMap(names -> names)
                 .toList();
     }

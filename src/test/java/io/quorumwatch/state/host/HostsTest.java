@@ -37,6 +37,15 @@ class HostsTest {
                 .containsExactly("db-1", "a");
     }
 
+    /** So {@code init} writes a Consul server, whose list has addresses, and the Vault node beside it. */
+    @Test
+    void aMemberThatIsNamedAfterAnothersAddressSharesItsHost() {
+        Hosts hosts = hosts("catalog db-1 - 10.0.0.1", "catalog db-2 - 10.0.0.2", "secrets db-1 - db-1");
+
+        assertThat(hosts.of("secrets", "db-1")).isSameAs(hosts.of("catalog", "db-1"));
+        assertThat(hosts.all()).hasSize(2);
+    }
+
     @Test
     void aDeclaredHostOutranksTheMembersName() {
         assertThat(hosts("kv db-1 db-2 10.0.0.2").find(List.of("db-1")).members())
