@@ -61,6 +61,24 @@ class ExpiredQuotesTest {
         assertAwaitsRestart();
     }
 
+    @Test
+    void itBlocksNoRestartWhileItsAlertEnds() {
+        instance.enableNotifications();
+        instance.run(70);
+        instance.warnings.put(CLIENT, "expired quote");
+        instance.run(90);
+        instance.warnings.clear();
+        instance.log(CLIENT, "INFO", "zipnet up: instance=acme");
+        instance.run(12);
+        assertThat(instance.firing()).contains("attestation-refused");
+
+        for (int second = 0; second < 90; second++) {
+            instance.run(1);
+            assertThat(instance.advice("server-2").blocking()).isEmpty();
+        }
+        assertThat(instance.firing()).isEmpty();
+    }
+
     private void assertAwaitsRestart() {
         assertThat(recommendedRestarts()).containsExactly(CLIENT);
         assertThat(instance.advice("server-2").blocking()).containsExactly("attestation-refused");

@@ -165,8 +165,14 @@ final class RefusalPart {
     void assess(Instant now, ClusterView view, Findings findings) {
         for (MemberView member : view.members()) {
             Refusals known = refused.get(member.name());
-            if (known != null && known.history().isActive(now) && now.isBefore(admittedAt(member.name(), known))) {
-                assess(member, known, findings);
+            if (known != null && known.history().isActive(now)) {
+                if (now.isBefore(admittedAt(member.name(), known))) {
+                    assess(member, known, findings);
+                } else {
+                    // The alert must not block restarts again during its recovery period.
+                    findings.reportFalse(
+                            ATTESTATION_REFUSED, member.name(), () -> Map.of(Figures.AWAITS_SUCCESS, true));
+                }
             } else if (!member.inCommittee() && known == null) {
                 continue;
             } else if (wouldBeTold(member.name())) {
