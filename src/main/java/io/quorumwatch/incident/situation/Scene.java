@@ -141,7 +141,10 @@ public record Scene(
                 && !stopped.containsKey(finding.id().subject());
     }
 
-    /** An unproven cause must be able to explain what is wrong now. A flapping network is also the suspect between two interruptions. */
+    /**
+     * An unproven cause must be able to explain what is wrong now. A flapping network is also the suspect between two interruptions, and a
+     * cut link while its own condition is pending.
+     */
     private boolean isWorthChecking(Candidate finding) {
         if (lacksLeader()
                 && file.committee().stream().allMatch(MemberCase::answers)
@@ -154,6 +157,7 @@ public record Scene(
             return false;
         }
         return finding.is(Cause.LINK_FLAPPING)
+                || (finding.is(Cause.LINK_CUT) && isLikely(finding))
                 || (finding.is(Cause.MEMBER_RESTARTED) && !serves(finding))
                 || isDown()
                 || finding.explained().stream().anyMatch(verdict -> !verdict.recovering() && !onlyLingers(verdict));

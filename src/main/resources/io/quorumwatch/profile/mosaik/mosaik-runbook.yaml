@@ -3,6 +3,7 @@ restarts: none
 diagnoses:
   - io.quorumwatch.profile.mosaik.TicketDiagnosis
   - io.quorumwatch.profile.mosaik.RelayDiagnosis
+  - io.quorumwatch.profile.mosaik.OneSidedBondDiagnosis
   - io.quorumwatch.profile.mosaik.LeadershipDiagnosis
   - io.quorumwatch.profile.mosaik.UniverseDiagnosis
 
@@ -136,6 +137,9 @@ causes:
   network-partition: {explains: [catalog-shift, discovery-slow]}
 
 remedies:
+  link-cut.one-side:
+    check: Check the network and the firewall between {member} and each of its peers, in both directions.
+    action: {inspect: network}
   rival-leader.first:
     step: Compare the clocks of all servers (`chronyc tracking`), then check the network between them.
     action: {inspect: [clock, network], of: voters}

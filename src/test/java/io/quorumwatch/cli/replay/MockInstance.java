@@ -41,6 +41,11 @@ final class MockInstance extends VirtualWatch {
     /** Whether server-2 and server-3 have no bond to each other. */
     boolean followersApart;
 
+    /** Whether the servers only count their bonds. Only {@link #lackOneBond} then changes the counts. */
+    boolean countsBonds;
+
+    Set<String> lackOneBond = Set.of();
+
     final Set<String> stopped = new HashSet<>();
     /** A line that the node logs every ten seconds. */
     final Map<String, String> warnings = new HashMap<>();
@@ -163,6 +168,10 @@ final class MockInstance extends VirtualWatch {
                     lines.add("mosaik_groups_bonds{peer=\"" + peer.replace("server", "id") + "\"} " + (lost ? 0 : 1));
                 }
             }
+        }
+        if (countsBonds && SERVERS.contains(node)) {
+            lines.removeIf(line -> line.startsWith("mosaik_groups_bonds"));
+            lines.add("mosaik_groups_bonds_active{group=\"committee\"} " + (lackOneBond.contains(node) ? 1 : 2));
         }
         return String.join("\n", lines) + "\n";
     }

@@ -98,6 +98,20 @@ class SimulatedFaultsTest {
     }
 
     @Test
+    void aLostLinkIsNamedWhileItsOwnWarningIsPending() {
+        SimulatedWatch watch = new SimulatedWatch(5, 1, true);
+        watch.watchFor(UNTIL_RUNNING);
+        watch.inject(Fault.HALF_BOND);
+        watch.watchFor(Duration.ofSeconds(20));
+
+        assertThat(watch.fired()).doesNotContain("partition", "bond-missing");
+        assertThat(watch.latest().values()).singleElement().satisfies(incident -> {
+            assertThat(incident.firstCause().cause()).isEqualTo("link-cut");
+            assertThat(incident.situations().get(0).cause()).isEqualTo("link-cut");
+        });
+    }
+
+    @Test
     void aWithheldShareNamesTheMemberThatIsLateAndWhereToLook() {
         SimulatedWatch watch = new SimulatedWatch(3, 1, true);
         watch.watchFor(UNTIL_RUNNING);
