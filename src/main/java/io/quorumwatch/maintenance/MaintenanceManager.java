@@ -61,6 +61,7 @@ public final class MaintenanceManager extends VerticleBase {
     private final Function<MaintenanceSchedule, Future<Void>> listener;
     private final AgentClock clock;
     private volatile Settings settings = new Settings(List.of(), Map.of(), HttpSettings.DISABLED);
+    private volatile boolean configured;
     private volatile MaintenanceSchedule schedule = new MaintenanceSchedule(List.of(), Map.of(), List.of());
     private volatile List<ClusterConfig> fleetClusters = List.of();
     private @Nullable WindowReplicator replicator;
@@ -133,6 +134,7 @@ public final class MaintenanceManager extends VerticleBase {
             reservations.configure(
                     addresses, config.fleet() == null ? 0 : config.fleet().size());
             settings = new Settings(windows, Map.copyOf(members), config.http());
+            configured = true;
             return apply();
         });
     }
@@ -161,6 +163,11 @@ public final class MaintenanceManager extends VerticleBase {
 
     public MaintenanceSchedule schedule() {
         return schedule;
+    }
+
+    /** Whether it has been configured. The HTTP server accepts requests before that. */
+    public boolean isConfigured() {
+        return configured;
     }
 
     /** The file with the token that authorizes changes; null if they are disabled. */

@@ -20,6 +20,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import java.time.Duration;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -58,7 +59,7 @@ record WriteRequests(
         post(
                 router,
                 path,
-                request -> authorize(request, WriteAuthorizer.byTokenOrLogin(request, manager.tokenFile())),
+                request -> authorize(request, () -> WriteAuthorizer.byTokenOrLogin(request, manager.tokenFile())),
                 change);
     }
 
@@ -128,14 +129,21 @@ record WriteRequests(
     }
 
     private void authorize(RoutingContext request) {
-        authorize(request, WriteAuthorizer.byToken(request, manager.tokenFile()));
+        authorize(request, () -> WriteAuthorizer.byToken(request, manager.tokenFile()));
     }
 
     private void authorizeReservation(RoutingContext request) {
-        authorize(request, WriteAuthorizer.byEitherToken(request, manager.tokenFile(), manager.reserveTokenFile()));
+        authorize(
+                request, () -> WriteAuthorizer.byEitherToken(request, manager.tokenFile(), manager.reserveTokenFile()));
     }
 
-    private void authorize(RoutingContext request, Future<WriteAuthorizer.Decision> pending) {
+    private void authorize(RoutingContext request, Supplier<Future<WriteAuthorizer.Decision>> check) {
+        // Scripts give up after 403, and a host that runs the agent releases its reservation while that starts.
+        if (!manager.isConfigured()) {
+            reject(request, 503, "the agent is starting", "try again in a few seconds");
+            return;
+        }
+        Future<WriteAuthorizer.Decision> pending = check.get();
         if (!pending.isComplete()) {
             request.request().pause();
         }

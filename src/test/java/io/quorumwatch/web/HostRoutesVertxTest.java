@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
@@ -246,6 +247,17 @@ class HostRoutesVertxTest {
         fleet.network.split(Set.of("b"));
         assertThat(get("hosts/db-2/safe-to-restart?clusters=kv,orders").message())
                 .contains("no agent gave advice for orders");
+    }
+
+    @Test
+    void aStartingAgentTellsWritersToRetry() throws Exception {
+        try (Site starting = Site.open()) {
+            for (String path : List.of("hosts/db-1/reservation?holder=ann", "maintenance/90a1ef3bbaa5")) {
+                var response = starting.ask("DELETE", "/api/v1/" + path, Map.of(WRITE[0], WRITE[1]));
+                assertThat(response.statusCode()).isEqualTo(503);
+                assertThat(response.body()).contains("the agent is starting");
+            }
+        }
     }
 
     @Test
