@@ -59,7 +59,7 @@ groups:
             quorumwatch:cluster_last_watched:timestamp > time() - 86400
               unless on (watched) quorumwatch_component_status
               unless on (job, instance) quorumwatch_info
-              unless ignoring (instance, watched, version, agent) quorumwatch_info{pod!=""}
+              unless ignoring (instance, node, controller_revision_hash, watched, version, agent) quorumwatch_info{pod!=""}
           )
       - alert: QuorumwatchApplyBacklog
         expr: quorumwatch:condition_firing:alerting{condition="apply-backlog"}

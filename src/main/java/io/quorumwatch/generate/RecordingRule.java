@@ -61,7 +61,7 @@ enum RecordingRule {
 
     /**
      * When each agent last exported each cluster. The entry stays for a day while the agent is away and no other has the cluster, so a
-     * cluster that a running agent has removed leaves none. A pod returns with its other labels, but with another address.
+     * cluster that a running agent has removed leaves none. A pod returns with its other labels, but its address, node and revision can differ.
      */
     LAST_WATCHED("quorumwatch:cluster_last_watched:timestamp", """
             max without (component, status) (timestamp(quorumwatch_component_status{watched!="agent"}))
@@ -70,7 +70,7 @@ enum RecordingRule {
               quorumwatch:cluster_last_watched:timestamp > time() - 86400
                 unless on (watched) quorumwatch_component_status
                 unless on (job, instance) quorumwatch_info
-                unless ignoring (instance, watched, version, agent) quorumwatch_info{pod!=""}
+                unless ignoring (instance, node, controller_revision_hash, watched, version, agent) quorumwatch_info{pod!=""}
             )""");
 
     private final String metric;

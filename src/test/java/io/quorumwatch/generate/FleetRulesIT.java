@@ -100,8 +100,8 @@ class FleetRulesIT {
                         "quorumwatch_component_status{" + first
                                 + ", watched='kv', component='service', status='ready'}",
                         "1 stale",
-                        "quorumwatch_info{job='agents', instance='a1', version='1', agent='b', pod='" + returning
-                                + "', site='" + site + "'}",
+                        "quorumwatch_info{job='agents', instance='a1', version='1', agent='b', node='other', pod='"
+                                + returning + "', site='" + site + "'}",
                         "_ _ 1x9")
                 .entrySet()
                 .stream()
