@@ -2,6 +2,7 @@ package io.quorumwatch.notify;
 
 import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.Outage;
+import io.quorumwatch.bus.PrivateJson;
 import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.OutageIdentity;
 import io.quorumwatch.internal.time.Instants;
@@ -11,7 +12,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,9 +25,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class AlertIdentities {
 
-    // The times of these two marks are those in the identities.
+    // The times of these three marks are those in the identities.
     private static final String CHOSEN = "key-chosen";
     private static final String ENDED = "key-ended";
+    private static final String LABELS = "key-labels/";
 
     /** The time of the incident change that ended an identity. */
     private static final String ENDED_AT = "key-ended-at";
@@ -65,7 +69,7 @@ final class AlertIdentities {
         if (open != null && needsIdentity(open, receipts)) {
             boolean beginsToPage = next.pages() && !open.pages();
             if (needed && !beginsToPage && !isEndedByFleet(open, next, receipts)) {
-                return next;
+                return shared(next, receipts);
             }
             end(open, next.content().at(), receipts);
         }
@@ -87,7 +91,7 @@ final class AlertIdentities {
             return next;
         }
         Instant time = timeOfOutage(next, outage);
-        return open != null && time.equals(open.start()) ? next : begin(next, time, receipts);
+        return open != null && time.equals(open.start()) ? shared(next, receipts) : begin(next, time, receipts);
     }
 
     /** Releases before 0.10.0 stored this outage without a time, or with its exact one. */
@@ -140,8 +144,28 @@ final class AlertIdentities {
     }
 
     private static Alert begin(Alert alert, Instant time, Receipts receipts) {
-        receipts.mark(alert, CHOSEN, time);
-        return alert.identifiedBy(time, keyLabels(alert));
+        Map<String, String> ofFleet = labelsOfFleet(alert, time, receipts);
+        return shared(alert.identifiedBy(time, ofFleet != null ? ofFleet : keyLabels(alert)), receipts);
+    }
+
+    /** Receipts are only in memory, so an open alert shares its identity again after a restart. */
+    private static Alert shared(Alert alert, Receipts receipts) {
+        Map<String, String> labels = alert.keyLabels();
+        if (labels != null) {
+            receipts.mark(alert, CHOSEN, alert.timeInKey());
+            receipts.mark(alert, LABELS + PrivateJson.encode(new TreeMap<>(labels)), alert.timeInKey());
+        }
+        return alert;
+    }
+
+    /** Returns the labels that the fleet has given the identity with this time, or null. The cluster's may have changed since. */
+    private static @Nullable Map<String, String> labelsOfFleet(Alert alert, Instant time, Receipts receipts) {
+        return receipts.marksAfter(alert, LABELS).stream()
+                .filter(json -> receipts.hasMark(alert, LABELS + json, time))
+                .findFirst()
+                .map(json -> PrivateJson.object(json).stream()
+                        .collect(Collectors.toMap(Map.Entry::getKey, label -> String.valueOf(label.getValue()))))
+                .orElse(null);
     }
 
     /** The only label of the agent's own alert is its name, which the alias has already. */
@@ -183,9 +207,7 @@ final class AlertIdentities {
 
     /** Completes the identity of such an alert. It has the cluster's labels unless a release before 0.16.0 opened it. */
     static Alert withLabelsOfFleet(Alert adopted, Receipts receipts) {
-        return receipts.hasMark(adopted, CHOSEN, adopted.timeInKey())
-                ? adopted.identifiedBy(adopted.start(), keyLabels(adopted))
-                : adopted;
+        return adopted.identifiedBy(adopted.start(), labelsOfFleet(adopted, adopted.timeInKey(), receipts));
     }
 
     /** Keeps the identity of an outage alert that an earlier run has left open, unless this run has reported another outage. */

@@ -157,6 +157,28 @@ class AlertIdentitiesTest {
                 .hasSize(1);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"crash-loop", "cluster-not-ready"})
+    void anAgentThatJoinsKeepsTheIdentityAfterTheOpenerHasRestartedWithOtherLabels(String condition) {
+        begin(2);
+        SimulatedAgent opener = world.agents.get(1);
+        world.kill(world.agent());
+        fire(condition(condition, Severity.PAGE));
+        world.watch(Simulation.plan("kv", Map.of("team", "storage")));
+        world.restart(opener);
+        run(60);
+
+        world.start(world.agent());
+        run(60);
+        world.kill(opener);
+        run(60);
+        world.recover("kv");
+        run(60);
+
+        assertWakeUps(1);
+        assertThat(world.pagerDuty.open()).isEmpty();
+    }
+
     /** The receipts are those of a 0.15.0 peer, whose keys have neither a time nor the cluster's labels. */
     @Test
     void anAgentWithoutStateKeepsTheKeysThatTheLastReleaseOpened() {

@@ -17,6 +17,7 @@ import io.quorumwatch.config.ClusterConfig;
 import io.quorumwatch.incident.journal.Untold;
 import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.TestClusters;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -261,15 +262,18 @@ class FoldedPagesTest {
         assertWoken("kv", "db");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "kv, 0, 600, false, false",
-        "kv, 50, 600, false, false",
-        "kv, 300, 600, false, true",
-        "kv, -600, 0, false, true",
-        "kv, 0, 600, true, true",
-        "other, 0, 600, false, true"
-    })
+    @Test
+    void aDependentThatFollowsWithinASecondIsFolded() {
+        run(5);
+        world.time.advance(Duration.ofMillis(100));
+        down("kv", Outage.starting(now(), true));
+        world.time.advance(Duration.ofMillis(300));
+        down("db", Outage.starting(now(), true));
+        run(100);
+
+        assertWoken("kv");
+    }
+
     @Test
     void aStoreThatIsSilencedBeforeItsPageStandsForNothingAtAlertmanager() {
         person.silence("kv");

@@ -249,9 +249,7 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
     @Override
     public void tick() {
         restored.holdAfterLongPause();
-        if (current != null) {
-            storePages.lookUpIfDue(current);
-        }
+        lookUpStorePages();
     }
 
     @Override
@@ -330,6 +328,13 @@ final class AlertmanagerProtocol implements DeliveryProtocol {
         });
         if (misdated) {
             repeatAll();
+        }
+        lookUpStorePages();
+    }
+
+    private void lookUpStorePages() {
+        if (current != null) {
+            storePages.lookUpIfDue(current);
         }
     }
 
