@@ -80,7 +80,16 @@ record ClusterMarks(@Nullable String label, Set<Map.Entry<String, String>> entri
                             .findFirst())
                     .ifPresentOrElse(cluster -> cluster.add(each), () -> clusters.add(new ArrayList<>(List.of(each))));
         }
+        clusters.removeIf(ClusterMarks::isStray);
         return clusters;
+    }
+
+    /**
+     * A member of a mosaik network derives its group from its own settings. If no other has that group, it is probably misconfigured, and a
+     * cluster of its own would hide that.
+     */
+    private static boolean isStray(List<Observation> cluster) {
+        return cluster.size() == 1 && cluster.get(0).reading().network() != null;
     }
 
     private List<Boolean> compareWith(List<Observation> cluster) {

@@ -22,6 +22,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -87,6 +89,22 @@ class InitCommandVertxTest {
 
         assertThat(checked(cli.run("init", server, other)))
                 .contains("1 cluster", server + ", committee", other + ", client");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, '1 cluster, 3 members'", "2, '2 clusters, 4 members'"})
+    void anotherInstanceIsAnotherClusterOnlyIfSeveralServersHaveIt(int others, String expected, Vertx vertx)
+            throws Exception {
+        String page = Files.readString(Path.of("src/test/resources/pages/mosaik-member.prom"));
+        List<String> arguments = new ArrayList<>(List.of("init"));
+        for (int i = 0; i < 2 + others; i++) {
+            arguments.add(serve(vertx, FakeAnswer.page(i < 2 ? page : page.replace("acme.mainnet", "acme.main"))));
+        }
+
+        Ended init = cli.run(arguments.toArray(String[]::new));
+
+        Path config = Files.writeString(directory.resolve("quorumwatch.yaml"), init.out());
+        assertThat(cli.run("check", config.toString()).out()).contains(expected);
     }
 
     @Test
