@@ -43,7 +43,8 @@ final class ClusterJson {
         Map<String, Object> terms = new TreeMap<>();
         TERMS.forEach(term -> terms.put(term, plan.catalogue().term(term)));
         json.put("terms", terms);
-        json.put("needs_handover", !RestartPolicy.of(plan.catalogue()).needsDcs().isEmpty());
+        json.put(
+                "needs_handover", !RestartPolicy.of(plan.catalogue()).needsDcs().isEmpty());
         Map<String, Object> links = new TreeMap<>();
         Map<String, Object> lag = new TreeMap<>();
         List<Object> members = new ArrayList<>();
