@@ -94,7 +94,8 @@ public record SharedConfig(Map<String, String> settings, Map<String, ClusterSpec
                 cluster.parameters().ofSystem(),
                 digest(cluster.thresholds().entrySet().stream()),
                 digest(cluster.members().stream()
-                        .map(member -> member.name() + " " + member.role() + " " + member.displayUrl())),
+                        .map(member -> member.name() + " " + member.role() + " " + member.displayUrl()
+                                + (member.host() == null ? "" : " on " + member.host()))),
                 discover == null
                         ? null
                         : discover.kubernetes() != null

@@ -72,6 +72,7 @@ class SharedConfigTest {
                 new Section(ETCD + "members: [{@}]", """
                         name    | name: a, metrics: 'a:1' | name: b, metrics: 'a:1'
                         metrics | name: a, metrics: 'a:1' | name: a, metrics: 'a:2'
+                        host    | metrics: 'a:1', host: db-1 | metrics: 'a:1', host: db-2
                         role    | metrics: 'a:1'}, {metrics: 'b:1' | metrics: 'a:1'}, {metrics: 'b:1', role: learner
                         """),
                 new Section(ETCD + "members: ['a:1'], write-check: {@}", "every | every: 5s | every: 6s"),
