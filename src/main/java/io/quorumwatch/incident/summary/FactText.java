@@ -68,6 +68,7 @@ record FactText(Incident incident, String leader) {
                 ? ""
                 : endings.stream()
                                 .map(sentences -> sentences.get(0))
+                                .distinct()
                                 .collect(Collectors.joining("; ", "Outcome: ", "."))
                         + endings.stream()
                                 .flatMap(sentences -> sentences.stream().skip(1))
