@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Run a command for each member or host in turn, as the agent approves it.",
             "Commands may use {host} and {member}, and no shell runs them.",
-            "Example: quorumwatch roll kv -- ssh {host} sudo systemctl restart etcd"
+            "Example: quorumwatch roll kv -- ssh {host} sudo systemctl restart SERVICE"
         },
         exitCodeList = {
             "0:Every member or host is done, and serves",
@@ -128,7 +128,7 @@ final class RollCommand implements Callable<Integer> {
         int separator = arguments.indexOf("--");
         if (separator < 0 || separator == arguments.size() - 1) {
             throw CommandFailure.usage(
-                    "give the command after --, as in: roll kv -- ssh {host} sudo systemctl restart etcd");
+                    "give the command after --, as in: roll kv -- ssh {host} sudo systemctl restart SERVICE");
         }
         List<String> command = arguments.subList(separator + 1, arguments.size());
         List<String> cluster = positional.subList(0, positional.size() - command.size());

@@ -36,7 +36,7 @@ class ProfilesTest {
             Declarations declared = Declarations.of(profiles.profile(name).catalogue());
             assertThat(declared.auxiliaryRoles())
                     .as(name)
-                    .isEqualTo(Map.of("zipnet", Set.of("client"), "mosaik", Set.of("observer"))
+                    .isEqualTo(Map.of("zipnet", Set.of("client", "observer"), "mosaik", Set.of("observer"))
                             .getOrDefault(name, Set.of()));
             assertThat(declared.dropoutWait().toMinutes()).as(name).isEqualTo(name.equals("zookeeper") ? 2 : 0);
         }

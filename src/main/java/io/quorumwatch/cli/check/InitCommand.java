@@ -72,7 +72,7 @@ public final class InitCommand implements Callable<Integer> {
             names = "--name",
             paramLabel = "NAME",
             description =
-                    "Cluster name, or the prefix of several; default: Patroni's scope, or the name of the profile")
+                    "Cluster name, or the prefix of several; default: the name that the cluster reports, or that of the profile")
     private @Nullable String name;
 
     @Option(
