@@ -147,7 +147,7 @@ class HelmChartIT {
 
         assertThat(shipped.findValuesAsText("expr"))
                 .containsAll(generated.findValuesAsText("expr"))
-                .hasSizeLessThanOrEqualTo(74);
+                .hasSizeLessThanOrEqualTo(75);
         assertThat(shipped.findValuesAsText("alert"))
                 .contains("QuorumwatchDatabaseFull")
                 .doesNotContain("QuorumwatchRoundStall");

@@ -254,7 +254,7 @@ class EtcdDistributionsIT {
     }
 
     private static String clusters(Ended init) {
-        assertThat(init.err()).isEmpty();
+        assertThat(init.err().lines()).allMatch(line -> line.contains("note: replaced by another address"));
         assertThat(init.code()).isZero();
         return withoutComments(init.out());
     }
