@@ -34,9 +34,8 @@ final class HostNames {
                         JsonStreams.values(list.path("members_without_host")))
                 .map(HostNames::placement)
                 .toList());
-        // The agent's loopback is not this machine's, unless the agent runs here. One that is reached through a
-        // container's port
-        // rejects loopback names, so they are sent only if they can match a member.
+        // The agent's loopback is not this machine's, unless the agent runs here. An agent behind a container's
+        // port rejects loopback names, so they are sent only if they can match a member.
         boolean agentIsLocal = addresses.isLoopback(agent.host())
                 && hosts.all().stream().flatMap(host -> host.names().stream()).anyMatch(Placement::isLoopback);
         Predicate<String> meansTheSame = name -> agentIsLocal || !Placement.isLoopback(Placement.normalize(name));

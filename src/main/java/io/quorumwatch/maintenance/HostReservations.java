@@ -83,7 +83,7 @@ public final class HostReservations {
                 .map(unconfirmed -> new Released(!own.isEmpty(), unconfirmed));
     }
 
-    /** Ends the host's reservation at once, whoever holds it. */
+    /** Ends the host's reservation at once, for any holder. */
     public Future<Released> end(Collection<String> host) {
         Map<Window, Reservation> all = reservations.stored(of(host));
         return reservations

@@ -12,7 +12,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -149,19 +148,15 @@ final class FoldedPages {
                 .map(each -> {
                     Incident incident = each.rules.incident();
                     StoreOutage outage = shared.storeOutages().get(each.store);
-                    Instant overSince = outage == null || each.rule.isRecovering() ? null : outage.overSince();
+                    Instant due = outage == null || each.rule.isRecovering()
+                            ? null
+                            : outage.hasServedAt(FoldRule.RETURN_WITHIN);
                     return new HeldMessage(
                             incident.watched(),
                             incident.id(),
                             Occasion.FIRST.title(incident.severity()),
                             DeliveryReason.FOLDED,
-                            overSince == null
-                                    ? null
-                                    : overSince
-                                            .plus(FoldRule.RETURN_WITHIN)
-                                            .minus(Objects.requireNonNull(outage)
-                                                    .served())
-                                            .truncatedTo(ChronoUnit.SECONDS),
+                            due == null ? null : due.truncatedTo(ChronoUnit.SECONDS),
                             Effect.HIDES_FAULT);
                 });
     }

@@ -35,15 +35,18 @@ record StoreOutage(
         }
         StoreOutage same = before != null && before.startedAt.equals(outage.startedAt()) ? before : null;
         IncidentCondition condition = Outages.conditionOf(incident);
+        boolean down = isDown(incident, outage);
+        Duration served = Duration.ZERO;
+        if (same != null) {
+            served = down ? same.servedUntil(incident.at()) : same.served;
+        }
         StoreOutage known = new StoreOutage(
                 outage.startedAt(),
                 condition == null ? Severity.PAGE : condition.severity(),
                 (condition != null && condition.firing()) ? !condition.unplanned() : (same != null && same.planned),
-                same != null && !isDown(incident, outage) ? same.overSince : null,
-                same == null
-                        ? Duration.ZERO
-                        : isDown(incident, outage) ? same.servedUntil(incident.at()) : same.served);
-        return isDown(incident, outage)
+                same != null && !down ? same.overSince : null,
+                served);
+        return down
                 ? known
                 : known.overAt(Stream.of(outage.servingSince(), outage.endedAt(), incident.at())
                         .filter(Objects::nonNull)
@@ -69,5 +72,11 @@ record StoreOutage(
         return overSince == null
                 ? served
                 : served.plus(Duration.between(overSince, time).abs());
+    }
+
+    /** Returns when it will have served for this long in all, or null while it is down. */
+    @Nullable
+    Instant hasServedAt(Duration total) {
+        return overSince == null ? null : overSince.plus(total).minus(served);
     }
 }
