@@ -4,6 +4,7 @@ import static io.quorumwatch.testing.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.quorumwatch.internal.time.AgentClock;
+import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -43,7 +44,7 @@ public final class MockReceiver {
         this.clock = clock;
         server = await(vertx.createHttpServer(options)
                 .requestHandler(request -> request.bodyHandler(body -> respond(request, body)))
-                .listen(0, "127.0.0.1"));
+                .listen(FreePorts.takeStable(1).get(0), "127.0.0.1"));
     }
 
     public int port() {

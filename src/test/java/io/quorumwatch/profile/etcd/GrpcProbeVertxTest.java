@@ -16,6 +16,7 @@ import io.quorumwatch.source.scrape.probe.ProbeResult;
 import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.source.scrape.reader.LookReader;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -56,7 +57,7 @@ class GrpcProbeVertxTest {
                     var unused = methods.getOrDefault(request.path().replaceFirst(".*/", ""), result(ONLY_HEADER))
                             .apply(request.response());
                 })
-                .listen(0, "127.0.0.1")
+                .listen(FreePorts.takeStable(1).get(0), "127.0.0.1")
                 .await(Waiting.SECONDS, TimeUnit.SECONDS);
         member = new MemberConfig(
                 "a",

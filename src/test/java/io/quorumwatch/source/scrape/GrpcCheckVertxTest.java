@@ -17,6 +17,7 @@ import io.quorumwatch.source.scrape.reader.LookReader;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.OneCheck;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;
@@ -76,7 +77,7 @@ class GrpcCheckVertxTest {
                             HexFormat.of().formatHex(body.getBytes())));
                     var unused = respond.apply(request.response());
                 }))
-                .listen(0, "127.0.0.1")
+                .listen(FreePorts.takeStable(1).get(0), "127.0.0.1")
                 .await(Waiting.SECONDS, TimeUnit.SECONDS);
         port = server.actualPort();
     }

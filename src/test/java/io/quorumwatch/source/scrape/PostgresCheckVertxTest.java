@@ -16,6 +16,7 @@ import io.quorumwatch.source.scrape.reader.Look;
 import io.quorumwatch.source.scrape.reader.LookReader;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
@@ -59,7 +60,7 @@ class PostgresCheckVertxTest {
                     received.add(login.toString());
                     var unused = login.getByte(0) == TLS_HANDSHAKE ? socket.close() : socket.write(response);
                 }))
-                .listen(0, "127.0.0.1")
+                .listen(FreePorts.takeStable(1).get(0), "127.0.0.1")
                 .await();
     }
 
@@ -149,7 +150,7 @@ class PostgresCheckVertxTest {
                 .connectHandler(socket -> socket.handler(request -> {
                     var unused = request.getByte(0) == 'Q' ? socket.end(error("08P01", message)) : socket.write(ready);
                 }))
-                .listen(0, "127.0.0.1")
+                .listen(FreePorts.takeStable(1).get(0), "127.0.0.1")
                 .await();
 
         ClientCheck check = first("write", LOGIN);
@@ -219,7 +220,7 @@ class PostgresCheckVertxTest {
                 .connectHandler(socket -> socket.handler(request -> {
                     var unused = socket.upgradeToSsl(ssl, Buffer.buffer("S"));
                 }))
-                .listen(0, "127.0.0.1")
+                .listen(FreePorts.takeStable(1).get(0), "127.0.0.1")
                 .await();
 
         ClientCheck check = first(

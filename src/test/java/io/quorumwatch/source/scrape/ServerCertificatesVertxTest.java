@@ -14,6 +14,7 @@ import io.quorumwatch.profile.Profiles;
 import io.quorumwatch.testing.CustomProfiles;
 import io.quorumwatch.testing.OneCheck;
 import io.quorumwatch.testing.Waiting;
+import io.quorumwatch.testing.process.FreePorts;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServer;
@@ -172,7 +173,7 @@ class ServerCertificatesVertxTest {
                 .invalidRequestHandler(request -> {
                     var unused = request.connection().close();
                 })
-                .listen(0, "127.0.0.1"));
+                .listen(FreePorts.takeStable(1).get(0), "127.0.0.1"));
         return server.actualPort();
     }
 
@@ -185,7 +186,7 @@ class ServerCertificatesVertxTest {
                                             Buffer.buffer("R").appendInt(8).appendInt(10))
                                     : socket.upgradeToSsl(ssl, Buffer.buffer("S"));
                         }))
-                        .listen(0, "127.0.0.1"))
+                        .listen(FreePorts.takeStable(1).get(0), "127.0.0.1"))
                 .actualPort();
     }
 
