@@ -91,12 +91,13 @@ public final class Headlines {
         return file.plan().text().render(text, null).replace(SUBJECTS, Prose.list(subjects));
     }
 
-    /** How the fault ended, from the template {@code CAUSE.ended} or {@code CAUSE.cluster.ended}; empty unless every subject has the signals that it names. */
+    /** How the fault ended, from the template {@code CAUSE.ended.several}, {@code CAUSE.ended} or {@code CAUSE.cluster.ended}; empty unless every subject has the signals that it names. */
     public String ending(CaseFile file, String cause, List<String> subjects) {
         if (subjects.isEmpty()) {
             return file.plan().text().render(templates.getOrDefault(cause + ".cluster.ended", ""), null);
         }
-        return withSignals(file, templates.getOrDefault(cause + ".ended", ""), subjects);
+        String several = withSignals(file, templates.getOrDefault(cause + ".ended.several", ""), subjects);
+        return several.isEmpty() ? withSignals(file, templates.getOrDefault(cause + ".ended", ""), subjects) : several;
     }
 
     /** The title of a resolution, from the template {@code CONDITION.resolved} of a condition whose end proves no recovery; else null. */

@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -183,7 +184,7 @@ public final class InteropDeriver implements Deriver, RpcSession {
             signals.set("chain-id", chainNumber(chain.chainId()));
             signals.set("unwatched-chain", set.chains.firstUnwatched());
             ParameterEvidence.addSignals(signals, chain, set.chains);
-            signals.set("replaced-block", chain.messages.replacements.update(chain.messages.active()));
+            addReplacedBlocks(signals, chain.messages.replacements.update(chain.messages.active()));
         }
         signals.set(Signal.UNREADY, serving ? 0 : 1);
         signals.set("rate-limited", response.isRateLimited() ? 1 : 0);
@@ -224,6 +225,11 @@ public final class InteropDeriver implements Deriver, RpcSession {
                         : 0);
         signals.set("head-regression", (double) node.recentHeads.regression());
         signals.set("chain-head-age", undecided || hidden ? Double.NaN : chainAge);
+    }
+
+    private static void addReplacedBlocks(Signals.Builder signals, LongSummaryStatistics blocks) {
+        signals.set("replaced-block", blocks.getCount() > 0 ? (double) blocks.getMin() : Double.NaN);
+        signals.set("last-replaced-block", blocks.getMax() > blocks.getMin() ? (double) blocks.getMax() : Double.NaN);
     }
 
     private static double age(Block block, Instant now) {

@@ -54,6 +54,9 @@ headlines:
   message-invalid.ended: >-
     chain {chain-id} executed an invalid cross-chain message, and block {replaced-block} was replaced.
     If you enabled the failsafe, find out how the message was accepted before you disable it
+  message-invalid.ended.several: >-
+    chain {chain-id} executed invalid cross-chain messages, and blocks {replaced-block} to {last-replaced-block} were replaced.
+    If you enabled the failsafe, find out how the messages were accepted before you disable it
 group-signals:
   in-group: [&rpc {metrics: [rpc_answer], how: derived}]
   unready: [*rpc]
@@ -81,6 +84,8 @@ group-signals:
   chain-id: [*rpc]
   # Present once the chain has replaced the blocks of its latest invalid messages.
   replaced-block: [&occasional {metrics: [rpc_answer], how: derived, by-one-member: true}]
+  # Present if those were several blocks.
+  last-replaced-block: [*occasional]
   # Present while messages are invalid only by the parameter of that name.
   by-chains: [*occasional]
   by-message-expiry: [*occasional]

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.quorumwatch.bus.Incident;
 import java.util.List;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,26 @@ class ReplacedBlockTest {
                     .as("%s", messages)
                     .hasSize(forgery);
         }
+    }
+
+    @Test
+    void oneRewindThatReplacesTwoInvalidBlocksNamesBoth() {
+        InteropWatch watch = new InteropWatch();
+        watch.judge.enableNotifications();
+        watch.watchFor(30);
+        String unusedFirst = watch.forge();
+        watch.watchFor(10);
+        String unusedSecond = watch.forge();
+        watch.watchFor(20);
+        watch.b.reorganise(18);
+        watch.watchFor(120);
+
+        List<String> messages = watch.judge.messages();
+        Matcher range =
+                Pattern.compile("blocks (\\d+) to (\\d+) were replaced").matcher(messages.get(messages.size() - 1));
+        assertThat(range.find()).as("%s", messages).isTrue();
+        assertThat(Long.parseLong(range.group(2)) - Long.parseLong(range.group(1)))
+                .isEqualTo(5);
     }
 
     @Test
