@@ -172,11 +172,11 @@ restart-advice:
       despite:
         [leader-multiple, bond-missing, partition, quorum-margin, member-not-serving, no-serving-member, member-lagging, catch-up-stuck,
          commit-frozen, round-stall, cluster-not-ready, member-booting]
-    # Its peers refuse it until it restarts.
+    # Its peers refuse it until it restarts. A repair needs every voter up, so only a member without a vote may be down.
     - cause: attestation-expired
       despite:
         [attestation-expiring, attestation-refused, bond-missing, partition, quorum-margin, leader-multiple, history-diverging,
-         member-not-serving, member-lagging, no-serving-member, commit-frozen, round-stall, cluster-not-ready]
+         member-not-serving, member-lagging, no-serving-member, commit-frozen, round-stall, cluster-not-ready, member-down]
     # Several stuck followers would otherwise wait for each other.
     - cause: member-frozen
       despite: [quorum-margin, leader-churn, bond-flapping, cluster-not-ready, member-unstable, crash-loop]

@@ -40,6 +40,23 @@ class ExpiredQuotesTest {
                 .isEqualTo(blamed);
     }
 
+    @ParameterizedTest
+    @CsvSource({"aggregator, true", "server-3, false"})
+    void onlyAStoppedVoterBlocksItsRepair(String stopped, boolean approved) {
+        instance.enableNotifications();
+        instance.run(70);
+        instance.warnings.put(CLIENT, "expired quote");
+        instance.run(20);
+        instance.progress = Progress.NOT_OPENED;
+        instance.stopped.add(stopped);
+        instance.run(60);
+
+        assertThat(instance.firing()).contains("member-down");
+        assertThat(instance.advice(CLIENT).safe())
+                .as(instance.advice(CLIENT).message())
+                .isEqualTo(approved);
+    }
+
     @Test
     void itsRestartIsRecommendedAndBlocksOthersUntilItHasRestartedAndSealed() {
         instance.enableNotifications();
