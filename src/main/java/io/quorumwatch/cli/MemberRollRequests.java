@@ -58,13 +58,13 @@ final class MemberRollRequests extends RollRequests {
 
     @Override
     public Advice reserve(String target, String holder, Duration length) {
-        return advice(requests(holder).reserve(named(target), seconds(length), true));
+        return advice(requests(holder).reserveUntilRelease(named(target), seconds(length)));
     }
 
     /** A member has no route for this. Reserving again succeeds while it serves or is down, and a refusal keeps what is held. */
     @Override
     public void renew(String target, String holder, Duration length) {
-        requireOk(requests(holder).reserve(named(target), seconds(length), true));
+        requireOk(requests(holder).reserveUntilRelease(named(target), seconds(length)));
     }
 
     @Override

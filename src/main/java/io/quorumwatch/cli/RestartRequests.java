@@ -57,12 +57,22 @@ record RestartRequests(AgentAddress agent, WriteToken token, String holder) {
         return Outcome.of(() -> advice(member, agent.get(path), 200));
     }
 
-    /** Only status 201 confirms a reservation. */
     Outcome reserve(Member member, String duration, boolean silence) {
-        ObjectNode claim =
-                JsonNodeFactory.instance.objectNode().put("for", duration).put("holder", holder);
-        return Outcome.of(() ->
-                advice(member, write("POST", member, "", silence ? claim.put("silence", true) : claim), 201));
+        return reserve(member, silence ? claim(duration).put("silence", true) : claim(duration));
+    }
+
+    /** Only status 201 confirms a reservation. */
+    private Outcome reserve(Member member, ObjectNode claim) {
+        return Outcome.of(() -> advice(member, write("POST", member, "", claim), 201));
+    }
+
+    /** Reserves with silence, for however many restarts. */
+    Outcome reserveUntilRelease(Member member, String duration) {
+        return reserve(member, claim(duration).put("silence", true).put("until_release", true));
+    }
+
+    private ObjectNode claim(String duration) {
+        return JsonNodeFactory.instance.objectNode().put("for", duration).put("holder", holder);
     }
 
     Outcome release(Member member, boolean force) {

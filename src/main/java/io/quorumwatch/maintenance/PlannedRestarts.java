@@ -26,7 +26,7 @@ final class PlannedRestarts {
     /** Another agent may end the reservation before this one has seen the member return. */
     static final Duration LAG = Duration.ofSeconds(10);
 
-    /** A host's reservation outlasts its members' return, so a forgotten release would otherwise hide a dead member for up to a day. */
+    /** Some reservations outlast the member's return, so a forgotten release would otherwise hide a dead member for up to a day. */
     static final Duration MAX_ABSENCE = Duration.ofMinutes(15);
 
     private final Map<Window, Instant> endedAt = new HashMap<>();
@@ -41,7 +41,7 @@ final class PlannedRestarts {
     }
 
     List<Window> update(
-            WindowSet set, Function<Window, Reservation> read, Predicate<Reservation> fulfilled, Instant now) {
+            WindowSet set, Function<Window, Reservation> read, Predicate<Reservation> returned, Instant now) {
         held.stream().filter(each -> set.tombstones().containsKey(each.id())).forEach(each -> endedAt.put(each, now));
         held = set.windows().values().stream()
                 .filter(each -> each.scope().restart()
@@ -55,7 +55,7 @@ final class PlannedRestarts {
         }
         Map.copyOf(endedAt).forEach((each, at) -> {
             Reservation ended = read.apply(each);
-            Instant until = limit(ended, at.plus(fulfilled.test(ended) ? SETTLING : LAG), now);
+            Instant until = limit(ended, at.plus(returned.test(ended) ? SETTLING : LAG), now);
             if (now.isBefore(until) && replacements.isAsPlanned(ended, now)) {
                 windows.add(window(each, ended, until, "after a planned restart"));
             } else {
@@ -68,9 +68,11 @@ final class PlannedRestarts {
         return List.copyOf(distinct.values());
     }
 
-    /** Ends the silence of a host's member once its present absence has lasted too long. */
+    /** If a reservation outlasts restarts, ends the silence once the member's present absence has lasted too long. */
     private Instant limit(Reservation reservation, Instant until, Instant now) {
-        ClusterState state = reservation.host() == null ? null : states.apply(reservation.cluster());
+        ClusterState state = reservation.host() != null || reservation.lastsUntilRelease()
+                ? states.apply(reservation.cluster())
+                : null;
         if (state == null || state.member(reservation.member()) == null) {
             return until;
         }

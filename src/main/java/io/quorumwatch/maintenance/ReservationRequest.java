@@ -6,18 +6,18 @@ import java.time.Duration;
 import java.util.List;
 
 /** The body of a request to reserve a restart. */
-public record ReservationRequest(Duration length, String holder, boolean silence) {
+public record ReservationRequest(Duration length, String holder, boolean silence, boolean untilRelease) {
 
     private static final Duration MIN_LENGTH = Duration.ofSeconds(10);
     private static final Duration MAX_LENGTH = Duration.ofHours(24);
 
     /**
-     * Reads the fields {@code for}, {@code holder} and {@code silence}.
+     * Reads the fields {@code for}, {@code holder}, {@code silence} and {@code until_release}.
      *
      * @throws MaintenanceException if the request is invalid
      */
     public static ReservationRequest parse(JsonObject json) {
-        WindowRequest.requireKnown("field", json.fieldNames(), List.of("for", "holder", "silence"));
+        WindowRequest.requireKnown("field", json.fieldNames(), List.of("for", "holder", "silence", "until_release"));
         String text = String.valueOf(json.getValue("for"));
         Duration length = DurationText.parseTyped(text);
         if (length == null || length.compareTo(MIN_LENGTH) < 0 || length.compareTo(MAX_LENGTH) > 0) {
@@ -28,9 +28,13 @@ public record ReservationRequest(Duration length, String holder, boolean silence
         if (holder == null) {
             throw WindowRequest.invalidField("holder", "a name that identifies the caller");
         }
-        if (!(json.getValue("silence", false) instanceof Boolean silence)) {
-            throw WindowRequest.invalidField("silence", "true or false");
+        return new ReservationRequest(length, holder, flag(json, "silence"), flag(json, "until_release"));
+    }
+
+    private static boolean flag(JsonObject json, String field) {
+        if (!(json.getValue(field, false) instanceof Boolean value)) {
+            throw WindowRequest.invalidField(field, "true or false");
         }
-        return new ReservationRequest(length, holder, silence);
+        return value;
     }
 }

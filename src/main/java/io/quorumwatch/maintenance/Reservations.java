@@ -123,13 +123,14 @@ public final class Reservations {
     /** The windows of the restarts that are silenced. Call it on the manager's context after every update. */
     List<Window> silences() {
         Instant now = clock.wall();
-        return planned.update(store.set(), this::read, each -> isFulfilled(each, now), now);
+        return planned.update(store.set(), this::read, each -> hasReturned(each, now), now);
     }
 
     /** The reservations that have not been ended, as the rules see them. A pod's removal counts only once it has begun. */
     List<Approval> approvals() {
         return recent().filter(each -> !replacements.isUnused(each))
-                .map(each -> new Approval(each.cluster(), each.member(), each.from(), each.until(), each.holdsHost()))
+                .map(each -> new Approval(
+                        each.cluster(), each.member(), each.from(), each.until(), each.lastsUntilRelease()))
                 .toList();
     }
 
@@ -450,6 +451,11 @@ public final class Reservations {
     private Stream<Reservation> active(Instant now, Predicate<Reservation> filter) {
         return recent().filter(reservation -> now.isBefore(reservation.until()))
                 .filter(reservation -> filter.test(reservation) && !isFulfilled(reservation, now));
+    }
+
+    private boolean hasReturned(Reservation reservation, Instant now) {
+        ClusterState state = states.apply(reservation.cluster());
+        return state != null && reservation.hasReturned(state, now);
     }
 
     private boolean isFulfilled(Reservation reservation, Instant now) {

@@ -1,6 +1,7 @@
 package io.quorumwatch.maintenance;
 
 import io.quorumwatch.restart.HostClaim;
+import io.quorumwatch.restart.Reservation;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,7 +25,7 @@ final class StoredHostClaim {
 
     /** A start time that no process reaches while the host is held, and that every process exceeds after the release. */
     static double processStart(HostClaim claim) {
-        return claim.releasedAt() == null ? Double.MAX_VALUE : 0;
+        return claim.releasedAt() == null ? Reservation.UNREACHED_START : 0;
     }
 
     /** The inverse of {@link #reason}. Other reservations have no reason, and give null. */

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A running agent measures its expiry in elapsed time, so a step of the clock neither ends nor extends it.
  *
  * @param holder a name that the caller chose
- * @param processStart the member's start time when the reservation was made, in seconds by its own clock; null if it exports none
+ * @param processStart the member's start time when the reservation was made, in seconds by its own clock; null if it exports none, and
+ *     {@link #UNREACHED_START} if no restart ends the reservation
  * @param approval null unless the Kubernetes guard made it; agents up to 0.3.0 neither set nor forward it
  * @param host null unless it is part of a host's reservation
  */
@@ -65,6 +66,9 @@ public record Reservation(
         }
     }
 
+    /** A start time that no process exceeds. Agents of every release therefore keep a reservation that stores it. */
+    public static final double UNREACHED_START = Double.MAX_VALUE;
+
     /** No member's name contains a space. */
     private static final String UNPLACED = "any member on ";
 
@@ -104,6 +108,11 @@ public record Reservation(
         return host != null && host.releasedAt() == null;
     }
 
+    /** Whether it outlasts any number of restarts. */
+    public boolean lastsUntilRelease() {
+        return holdsHost() || (processStart != null && processStart == UNREACHED_START);
+    }
+
     /** This part of a host's reservation, with another state or end. */
     public Reservation with(HostClaim claim, Instant end) {
         return new Reservation(cluster, member, holder, from, end, null, null, claim);
@@ -115,6 +124,11 @@ public record Reservation(
         double start = observed == null ? Double.NaN : observed.signals().get(Signal.START_TIME);
         return new Reservation(
                 state.plan().watched(), member, holder, from, until, Double.isFinite(start) ? start : null);
+    }
+
+    /** A reservation of a member that only its release or its expiry ends. */
+    public static Reservation untilRelease(String cluster, String member, String holder, Instant from, Instant until) {
+        return new Reservation(cluster, member, holder, from, until, UNREACHED_START);
     }
 
     /** Whether it overrules advice with this reason for a member of its cluster. Starting one that is down takes nothing from the holder. */
@@ -129,10 +143,15 @@ public record Reservation(
 
     /** Whether it has served its purpose, so that it ends before it expires. */
     public boolean isFulfilled(ClusterState state, Instant now) {
-        if (host == null) {
-            return hasRestarted(state, now);
+        return !lastsUntilRelease() && hasReturned(state, now);
+    }
+
+    /** Whether the member serves after the work for which it was reserved. */
+    public boolean hasReturned(ClusterState state, Instant now) {
+        if (host != null) {
+            return host.releasedAt() != null && servesSince(host.releasedAt(), state, now);
         }
-        return host.releasedAt() != null && servesSince(host.releasedAt(), state, now);
+        return lastsUntilRelease() ? servesSince(from, state, now) : hasRestarted(state, now);
     }
 
     /** Without a member to wait for, a scrape of every member is enough, because restart advice then counts those that are absent. */
@@ -191,7 +210,7 @@ public record Reservation(
                             + " stays reserved until it serves, at most until " + until + ".";
         }
         return holder + " has reserved the restart of " + member + " until " + until
-                + ", or until it has restarted and serves.";
+                + (lastsUntilRelease() ? ", or until it is released." : ", or until it has restarted and serves.");
     }
 
     /**

@@ -80,7 +80,9 @@ final class RestartRoute {
         ReservationRequest wanted =
                 ReservationRequest.parse(PrivateJson.object(request.query().get(RESERVE)));
         Instant until = now.plus(wanted.length()).truncatedTo(ChronoUnit.SECONDS);
-        Reservation claim = Reservation.of(cluster.state(), member, wanted.holder(), now, until);
+        Reservation claim = wanted.untilRelease()
+                ? Reservation.untilRelease(cluster.name(), member, wanted.holder(), now, until)
+                : Reservation.of(cluster.state(), member, wanted.holder(), now, until);
         return reservations
                 .reserve(claim, wanted.silence())
                 .map(held -> {

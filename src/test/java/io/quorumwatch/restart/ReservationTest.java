@@ -52,6 +52,19 @@ class ReservationTest {
     }
 
     @Test
+    void noRestartEndsOneThatLastsUntilItsRelease() {
+        Reservation restarted = Reservation.untilRelease("kv", "b", "roll", FROM, FROM.plusSeconds(600));
+        Reservation replaced = Reservation.untilRelease("kv", "old", "roll", FROM, FROM.plusSeconds(600));
+        state = state.withPlan(pods("a", "b", "new"));
+        serve(AFTER, "b", "new");
+
+        assertThat(restarted.hasReturned(state, now)).isTrue();
+        assertThat(restarted.isFulfilled(state, now)).isFalse();
+        assertThat(replaced.isFulfilled(state, now)).isFalse();
+        assertThat(restarted.describe()).endsWith("or until it is released.");
+    }
+
+    @Test
     void lastsWhileTheOldNameIsWatched() {
         state = state.withPlan(pods("a", "b", "old", "new"));
         serve(AFTER, "new");

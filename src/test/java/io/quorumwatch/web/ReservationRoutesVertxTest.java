@@ -32,6 +32,11 @@ import io.quorumwatch.testing.process.Eventually;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,6 +117,26 @@ class ReservationRoutesVertxTest {
         assertThat(cli("a", "server-3").out()).contains("(reserved)");
         scrape(Committee.look(3, 2, Site.START).with(Signal.START_TIME, 2000));
         assertThat(reserve("c", "server-3", "bob").code()).isZero();
+    }
+
+    @Test
+    void oneThatLastsUntilItsReleaseOutlivesRestartsOfTheMemberAndTheAgent() throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(
+                        "http://127.0.0.1:" + sites.get("c").port() + "/api/v1/clusters/acme/reservations/server-2"))
+                .headers("Authorization", "Bearer secret", "Content-Type", "application/json")
+                .POST(BodyPublishers.ofString("{\"for\": \"5m\", \"holder\": \"alice\", \"until_release\": true}"))
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(request, BodyHandlers.discarding())
+                        .statusCode())
+                .isEqualTo(201);
+        sites.get("a").close();
+        start("a");
+        scrape(Committee.look(3, 2, Site.START).with(Signal.START_TIME, 2000));
+
+        assertThat(reserve("b", "server-3", "bob").out()).contains("(reserved)", "or until it is released");
+        assertThat(write("b", "server-2", "--release", "--holder=alice").code()).isZero();
+        assertThat(reserve("b", "server-3", "bob").code()).isZero();
     }
 
     @ParameterizedTest

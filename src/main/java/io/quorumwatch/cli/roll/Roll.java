@@ -164,7 +164,6 @@ public final class Roll {
         if (!advice.safe()) {
             return Optional.of(advice.text());
         }
-        // A switchover restarts PostgreSQL, which would end a member's reservation.
         Optional<Member> leader = leaderToMove(target);
         if (leader.isPresent()) {
             handOver(target, leader.get());
