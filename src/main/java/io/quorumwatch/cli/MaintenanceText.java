@@ -2,7 +2,9 @@ package io.quorumwatch.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.internal.JsonStreams;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -16,6 +18,18 @@ final class MaintenanceText {
         return Stream.concat(
                         JsonStreams.values(response.path("windows")).map(MaintenanceText::line),
                         JsonStreams.values(response.path("problems")).map(problem -> "Warning: " + problem.asText()))
+                .toList();
+    }
+
+    /** One line for each reservation, which names all the clusters of a host's. */
+    static List<String> reservations(JsonNode reservations) {
+        Map<String, List<String>> clusters = JsonStreams.values(reservations)
+                .collect(Collectors.groupingBy(
+                        each -> each.path("message").asText(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(each -> each.path("cluster").asText(), Collectors.toList())));
+        return clusters.entrySet().stream()
+                .map(each -> String.join(", ", each.getValue()) + "  " + each.getKey())
                 .toList();
     }
 

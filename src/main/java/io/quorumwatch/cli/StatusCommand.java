@@ -171,9 +171,13 @@ final class StatusCommand implements Callable<Integer> {
             ignoreOwnLag((ObjectNode) health);
         }
         JsonNode maintenance = optional(asked, "/api/v1/maintenance");
+        JsonNode reservations = select(maintenance.path("reservations"), "cluster");
         if (format.isJson()) {
             if (!maintenance.path("windows").isEmpty()) {
                 ((ObjectNode) health).set("maintenance", maintenance.path("windows"));
+            }
+            if (!reservations.isEmpty()) {
+                ((ObjectNode) health).set("reservations", reservations);
             }
             if (details.has("answers")) {
                 ((ObjectNode) health).set("answers", details.path("answers"));
@@ -191,6 +195,8 @@ final class StatusCommand implements Callable<Integer> {
                 AnswerText.lines(details, Colour.ofProcess()).forEach(console.styledOut()::println);
             }
             MaintenanceText.lines(maintenance).forEach(line -> console.out().println("  MAINTENANCE  " + line));
+            MaintenanceText.reservations(TerminalText.escape(reservations))
+                    .forEach(line -> console.out().println("  RESERVED  " + line));
             FleetText.lines(optional(asked, "/api/v1/fleet"))
                     .forEach(line -> console.out().println("  FLEET  " + line));
         }

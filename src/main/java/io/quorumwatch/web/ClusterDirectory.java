@@ -171,13 +171,10 @@ final class ClusterDirectory {
 
     /** The body of {@code /api/v1/clusters}. */
     JsonObject overview(Instant now) {
-        HealthReport health = sources.health().report();
-        Map<String, Incident> incidents = openIncidents();
-        WindowJson windows = windows(now);
+        Shared shared = shared(now);
         boolean starting = isStarting();
         List<Map<String, Object>> clusters = names().stream()
-                .map(name ->
-                        entry(name, summary(name, ClusterSummary::counts), health, incidents.get(name), windows, now))
+                .map(name -> entry(name, summary(name, ClusterSummary::counts), shared, now))
                 .toList();
         return JsonObject.of(
                 "clusters",
@@ -187,18 +184,12 @@ final class ClusterDirectory {
                 "starting",
                 starting,
                 "status",
-                health.status().word());
+                shared.health().status().word());
     }
 
     /** The overview entry of a cluster that this agent watches. */
     Map<String, Object> entry(ClusterSnapshot cluster, Instant now) {
-        return entry(
-                cluster.name(),
-                ClusterSummary.counts(cluster),
-                sources.health().report(),
-                openIncidents().get(cluster.name()),
-                windows(now),
-                now);
+        return entry(cluster.name(), ClusterSummary.counts(cluster), shared(now), now);
     }
 
     /** The health of the clusters that others depend on. */
@@ -206,8 +197,16 @@ final class ClusterDirectory {
         return new WatchedDcs(sources.health().report(), sources.incidents()::open);
     }
 
-    private WindowJson windows(Instant now) {
-        return new WindowJson(sources.maintenance().schedule(), sources.incidents(), now);
+    /** What the entries of one response read, collected once for all of them. */
+    private record Shared(
+            HealthReport health, Map<String, Incident> incidents, WindowJson windows, ReservationJson reservations) {}
+
+    private Shared shared(Instant now) {
+        return new Shared(
+                sources.health().report(),
+                openIncidents(),
+                new WindowJson(sources.maintenance().schedule(), sources.incidents(), now),
+                new ReservationJson(sources.maintenance().reservations().active(now)));
     }
 
     HealthStatus status(String name, Instant now) {
@@ -233,14 +232,9 @@ final class ClusterDirectory {
                         .allMatch(each -> UnknownReason.isStartup(String.valueOf(each.reason())));
     }
 
-    private Map<String, Object> entry(
-            String name,
-            @Nullable JsonObject summary,
-            HealthReport health,
-            @Nullable Incident incident,
-            WindowJson windows,
-            Instant now) {
-        HealthReport own = healthOf(name, health, now);
+    private Map<String, Object> entry(String name, @Nullable JsonObject summary, Shared shared, Instant now) {
+        Incident incident = shared.incidents().get(name);
+        HealthReport own = healthOf(name, shared.health(), now);
         HealthStatus status = own.status();
         WatchPlan plan = plan(name);
         JsonObject json = new JsonObject(new TreeMap<>())
@@ -265,7 +259,8 @@ final class ClusterDirectory {
                                         plan,
                                         status,
                                         sources.incidents().activity()))
-                .put("maintenance", windows.ofCluster(name));
+                .put("maintenance", shared.windows().ofCluster(name))
+                .put("reservations", shared.reservations().ofCluster(name));
         if (plan != null && json.getValue(Figures.FAILURE_TOLERANCE) != null && stores().isStoreDown(plan)) {
             // Without its store, no member can take over from another.
             json.put(Figures.FAILURE_TOLERANCE, 0);

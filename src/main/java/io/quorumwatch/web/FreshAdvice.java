@@ -5,7 +5,6 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.internal.time.AgentClock;
 import io.quorumwatch.internal.time.Alarm;
 import io.quorumwatch.internal.time.Timers;
-import io.quorumwatch.restart.DcsHealth;
 import io.quorumwatch.restart.RestartAdvice;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -39,12 +38,14 @@ final class FreshAdvice {
 
     private final Vertx vertx;
     private final WebSources sources;
+    private final MemberAdvice rules;
     private final AgentClock clock;
 
     FreshAdvice(Vertx vertx, WebSources sources, AgentClock clock) {
         this.vertx = vertx;
         this.sources = sources;
         this.clock = clock;
+        rules = new MemberAdvice(sources);
     }
 
     /** Advises on each member after one refresh. A result fails if a reload has removed its cluster or member in the meantime. */
@@ -84,18 +85,7 @@ final class FreshAdvice {
         }
         Instant now = clock.wall();
         Instant requestedAt = question.requestedAt();
-        RestartAdvice byRules = RestartAdvice.of(
-                cluster,
-                question.member(),
-                now,
-                requestedAt,
-                DcsHealth.in(sources.health().report()),
-                sources.incidents().open(cluster.name()));
-        RestartAdvice advice = sources.maintenance()
-                .reservations()
-                .recentLoss(now)
-                .map(byRules::afterLostReservations)
-                .orElse(byRules);
+        RestartAdvice advice = rules.byRules(cluster, question.member(), now, requestedAt);
         if (advice.reason() == RestartAdvice.Reason.STALE && retries > 0) {
             return adviseLater(question, retries - 1);
         }

@@ -84,8 +84,18 @@ final class HostRoutes implements RouteSet {
 
     private Future<Answer> list(RoutingContext request) {
         boolean pretty = Answer.pretty(request);
-        return ApiWorker.of(request.vertx())
-                .build(() -> Answer.json(200, json().list(directory.survey()).getMap(), pretty));
+        boolean onlyLost = request.queryParams().contains("lost");
+        return ApiWorker.of(request.vertx()).build(() -> {
+            JsonObject list = json().list(directory.survey());
+            if (onlyLost) {
+                list.put(
+                        "hosts",
+                        list.getJsonArray("hosts").stream()
+                                .filter(host -> ((JsonObject) host).getValue("lost") != null)
+                                .toList());
+            }
+            return Answer.json(200, list.getMap(), pretty);
+        });
     }
 
     private Future<Answer> show(RoutingContext request) {

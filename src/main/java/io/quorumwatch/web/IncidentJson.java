@@ -7,12 +7,15 @@ import io.quorumwatch.bus.IncidentCondition;
 import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.bus.RankedCause;
 import io.quorumwatch.bus.Situation;
+import io.quorumwatch.catalogue.Stores;
 import io.quorumwatch.catalogue.WatchPlan;
+import io.quorumwatch.catalogue.runbook.Behaviour;
 import io.quorumwatch.catalogue.runbook.CauseSpec;
 import io.quorumwatch.catalogue.runbook.Runbook;
 import io.quorumwatch.incident.activity.Acknowledgement;
 import io.quorumwatch.incident.activity.Extent;
 import io.quorumwatch.incident.activity.IncidentActivity;
+import io.quorumwatch.incident.activity.Inhibitions;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.incident.summary.Message;
 import io.quorumwatch.incident.summary.MessageComposer;
@@ -34,7 +37,7 @@ final class IncidentJson {
         json.put("summary", summary.text());
         Message message = message(incident, plan);
         json.put("message", JsonObject.of("title", message.title(), "facts", message.facts(), "step", message.step()));
-        json.mergeIn(urgency(incident, plan, health, activity.causedBy(incident)));
+        json.mergeIn(urgency(incident, plan, health, activity)).mergeIn(explanation(incident, plan));
         if (!incident.resolved()) {
             putLeading(json, incident, summary.leading());
             json.put("extent", Extent.fingerprint(incident));
@@ -116,7 +119,8 @@ final class IncidentJson {
                 .put("subjects", cause.subjects())
                 .put("proven", cause.proven())
                 .put("next", cause.next())
-                .mergeIn(urgency(incident, plan, health, activity.causedBy(incident)))
+                .mergeIn(urgency(incident, plan, health, activity))
+                .mergeIn(explanation(incident, plan))
                 .mergeIn(acknowledgement(incident, activity));
         new IncidentSummary(incident, plan)
                 .downSince()
@@ -124,9 +128,10 @@ final class IncidentJson {
         return plan == null ? json : json.put("summary", summary(cause, plan));
     }
 
-    /** The field {@code pages}, and {@code recovering} and {@code caused_by} where they apply. A recovery counts only once the cluster's health agrees. */
+    /** The field {@code pages}, and those that say why it is false, where they apply. A recovery counts only once the cluster's health agrees. */
     private static JsonObject urgency(
-            Incident incident, @Nullable WatchPlan plan, HealthStatus health, @Nullable String causedBy) {
+            Incident incident, @Nullable WatchPlan plan, HealthStatus health, IncidentActivity activity) {
+        String causedBy = activity.causedBy(incident);
         boolean recovering = new MessageComposer(new IncidentSummary(incident, plan)).awaitsRecovery();
         boolean over = incident.resolved() || (recovering && health != HealthStatus.NOT_READY);
         JsonObject json =
@@ -134,7 +139,29 @@ final class IncidentJson {
         if (causedBy != null) {
             json.put("caused_by", causedBy);
         }
+        Inhibitions inhibitions = activity.inhibitions(incident);
+        if (inhibitions.isSilenced()) {
+            json.put("silenced", true);
+        }
+        String foldedInto = incident.resolved() ? inhibitions.foldedInto() : causedBy;
+        if (foldedInto != null) {
+            json.put("folded_into", foldedInto);
+        }
         return recovering ? json.put("recovering", true) : json;
+    }
+
+    /** The field {@code explained_by}, if the message leads with the outage of the cluster's store. That needs no fold, and no pager. */
+    private static JsonObject explanation(Incident incident, @Nullable WatchPlan plan) {
+        if (plan == null || incident.resolved()) {
+            return new JsonObject();
+        }
+        String store = Stores.dcsOf(plan);
+        boolean explained = store != null
+                && new IncidentSummary(incident, plan)
+                        .leading()
+                        .cause()
+                        .equals(Runbook.of(plan.catalogue()).causeWith(Behaviour.DCS_OUTAGE));
+        return explained ? JsonObject.of("explained_by", store) : new JsonObject();
     }
 
     /** Whether a maintenance window, or another page that stands for this one, covers every condition that would page. */

@@ -25,7 +25,10 @@ final class IncidentRoutes implements RouteSet {
 
     @Override
     public void mount(Router router) {
-        RouteSet.read(router, "/api/v1/incidents", request -> Answer.fromWorker(request, this::all));
+        RouteSet.read(router, "/api/v1/incidents", request -> {
+            List<String> clusters = request.queryParam("cluster");
+            Answer.fromWorker(request, () -> list(clusters));
+        });
         RouteSet.read(router, "/api/v1/incidents/:id", request -> {
             String id = request.pathParam("id");
             boolean pretty = Answer.pretty(request);
@@ -37,11 +40,13 @@ final class IncidentRoutes implements RouteSet {
                 request -> Answer.fromWorker(request, () -> JsonObject.of("blind_spots", directory.blindSpots())));
     }
 
-    private JsonObject all() {
+    /** Lists those of all clusters if none is named. */
+    private JsonObject list(List<String> clusters) {
         IncidentBoard.Picture picture = sources.incidents().picture();
         return JsonObject.of(
                 "incidents",
                 Stream.concat(picture.open().stream(), picture.recent().stream())
+                        .filter(incident -> clusters.isEmpty() || clusters.contains(incident.watched()))
                         .map(this::json)
                         .toList());
     }

@@ -4,6 +4,7 @@ import io.quorumwatch.health.ClusterSnapshot;
 import io.quorumwatch.internal.time.AgentClock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Instant;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -15,6 +16,7 @@ final class LocalClusters {
     private final AgentClock clock;
     private final ClusterDirectory directory;
     private final DetailRoutes details;
+    private final MemberAdvice advice;
     private final RestartRoute restarts;
     private final RecoveryRoute recovery;
 
@@ -24,6 +26,7 @@ final class LocalClusters {
         this.clock = clock;
         directory = new ClusterDirectory(sources);
         details = new DetailRoutes(sources.details());
+        advice = new MemberAdvice(sources);
         restarts = new RestartRoute(vertx, sources, clock);
         recovery = new RecoveryRoute(vertx, sources, clock);
     }
@@ -35,11 +38,7 @@ final class LocalClusters {
             return Future.failedFuture("this agent does not watch the cluster");
         }
         return switch (request.part()) {
-            case STATE ->
-                ok(
-                        request,
-                        () -> ClusterJson.whole(
-                                cluster, directory.entry(cluster, clock.wall()), directory.stores(), clock.wall()));
+            case STATE -> ok(request, () -> state(cluster, request.query().contains("advice")));
             case ROUNDS -> ok(request, () -> ClusterJson.history(cluster));
             case CHARTS -> ok(request, () -> ChartsJson.of(sources.history(), cluster, clock.wall()));
             case MESSAGES -> ApiWorker.of(vertx).build(() -> details.messages(cluster, request.query()));
@@ -48,9 +47,18 @@ final class LocalClusters {
             // A cluster that is handed over during the check must not be reported as unknown.
             case RESTART_ADVICE, RESERVATION ->
                 restarts.respond(request)
-                        .expecting(advice ->
+                        .expecting(response ->
                                 sources.fleet() == null || sources.clusters().cluster(request.cluster()) != null);
         };
+    }
+
+    private Map<String, Object> state(ClusterSnapshot cluster, boolean withAdvice) {
+        Instant now = clock.wall();
+        Map<String, Object> json = ClusterJson.whole(cluster, directory.entry(cluster, now), directory.stores(), now);
+        if (withAdvice) {
+            json.put("advice", advice.ofAll(cluster, now));
+        }
+        return json;
     }
 
     private Future<Answer> ok(ClusterRequest request, Supplier<Map<String, Object>> body) {

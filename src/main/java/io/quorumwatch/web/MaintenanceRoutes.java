@@ -50,6 +50,11 @@ final class MaintenanceRoutes implements RouteSet {
                         200,
                         new JsonObject()
                                 .put("windows", new WindowJson(schedule, incidents, now).all())
+                                .put(
+                                        "reservations",
+                                        new ReservationJson(
+                                                        manager.reservations().active(now))
+                                                .all())
                                 .put("writable", manager.tokenFile() != null)
                                 .put("problems", schedule.problems()))
                 .to(request.request());

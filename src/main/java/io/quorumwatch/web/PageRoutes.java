@@ -18,6 +18,7 @@ final class PageRoutes implements RouteSet {
     /** What stands beside {@code index.html}. */
     static final Set<String> OWN = Set.of(
             "acknowledgement.js",
+            "advice.js",
             "answers.js",
             "api.js",
             "availability.js",
@@ -26,12 +27,14 @@ final class PageRoutes implements RouteSet {
             "cluster.js",
             "conditions.js",
             "demo.js",
+            "explanations.js",
             "fleet.js",
             "focus.js",
             "format.js",
             "graphics.css",
             "headline.js",
             "history.js",
+            "hosts.js",
             "incident-list.js",
             "incident.js",
             "layout.js",

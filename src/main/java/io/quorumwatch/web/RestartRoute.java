@@ -30,13 +30,13 @@ final class RestartRoute {
     private final ClusterSnapshots snapshots;
     private final Reservations reservations;
     private final FreshAdvice fresh;
-    private final HostDirectory hosts;
+    private final MemberAdvice steps;
 
     RestartRoute(Vertx vertx, WebSources sources, AgentClock clock) {
         reservations = sources.maintenance().reservations();
         snapshots = sources.clusters();
         fresh = new FreshAdvice(vertx, sources, clock);
-        hosts = new HostDirectory(sources);
+        steps = new MemberAdvice(sources);
     }
 
     Future<Answer> respond(ClusterRequest request) {
@@ -54,17 +54,12 @@ final class RestartRoute {
         ClusterSnapshot cluster = result.cluster();
         String member = result.member();
         Instant now = result.at();
-        RestartAdvice advice = hosts.dependentLeaders(cluster.name(), member, now)
-                .map(result.advice()::withWarning)
-                .orElse(result.advice());
+        RestartAdvice advice = steps.withDependents(result.advice(), cluster.name(), member, now);
         if (request.part() == ClusterRequest.Part.RESERVATION && advice.safe()) {
             return reserve(request, cluster, member, advice, now);
         }
         Reservation held = reservations.active(cluster.name(), now).orElse(null);
-        RestartAdvice shown = reservations.lacksMajority() ? advice.withUnknownReservations() : advice;
-        if (held != null && held.blocks(member, advice.reason().word())) {
-            shown = advice.refusedBy(held);
-        }
+        RestartAdvice shown = steps.withReservation(advice, member, held);
         Map<String, Object> json = ClusterJson.advice(cluster, member, shown, now);
         if (held != null) {
             json.put("reservation", held.fields());

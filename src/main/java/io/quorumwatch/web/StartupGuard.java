@@ -22,11 +22,14 @@ record StartupGuard(HealthSnapshot health, HealthPages responses) implements Rou
 
     private void handle(RoutingContext request) {
         HttpMethod method = request.request().method();
-        if (isStarting(health.report())
+        HealthReport report = health.report();
+        boolean servedAlready =
+                !report.components().isEmpty() && (request.normalizedPath() + "/").startsWith("/health/" + AGENT);
+        if (isStarting(report)
                 && (method.equals(HttpMethod.GET)
                         || method.equals(HttpMethod.HEAD)
                         || method.equals(HttpMethod.OPTIONS))
-                && !(request.normalizedPath() + "/").startsWith("/health/" + AGENT)) {
+                && !servedAlready) {
             Answer.whenThere(responses.aggregate(Answer.pretty(request)), request);
         } else {
             request.next();

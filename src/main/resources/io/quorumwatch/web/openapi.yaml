@@ -171,6 +171,7 @@ paths:
       summary: Cluster details
       parameters:
         - {$ref: "#/components/parameters/cluster"}
+        - {name: advice, in: query, schema: {type: string}, description: "If present, the response has the field `advice`."}
         - {$ref: "#/components/parameters/pretty"}
       responses:
         "200":
@@ -411,6 +412,7 @@ paths:
       summary: List the hosts with their members and reservations
       description: Shows the latest scheduled scrapes, and starts none.
       parameters:
+        - {name: lost, in: query, schema: {type: string}, description: "If present, `hosts` has only the lost ones."}
         - {$ref: "#/components/parameters/pretty"}
       responses:
         "200":
@@ -697,7 +699,9 @@ paths:
       summary: Open and recent incidents, with ranked causes and evidence
       description: |
         Open incidents by severity and age, followed by up to 100 resolved incidents, newest first.
-      parameters: [{$ref: "#/components/parameters/pretty"}]
+      parameters:
+        - {name: cluster, in: query, schema: {type: string}, description: Lists only this cluster's incidents. May be repeated.}
+        - {$ref: "#/components/parameters/pretty"}
       responses:
         "200":
           description: The incidents.
@@ -873,6 +877,7 @@ paths:
                 required: [windows, writable, problems]
                 properties:
                   windows: {type: array, items: {$ref: "#/components/schemas/Window"}}
+                  reservations: {type: array, items: {$ref: "#/components/schemas/Reservation"}}
                   writable: {type: boolean, description: Whether http.write-token-file is set.}
                   problems: {type: array, items: {type: string}, description: Storage faults.}
     post:
@@ -1235,6 +1240,9 @@ components:
         next: {type: string}
         pages: {type: boolean, description: "Whether it pages now. False while it is silenced, covered by the page of another incident, or over. HTTP API only."}
         caused_by: {type: string, description: "The store whose page stands for this one at every pager, while it does. HTTP API only."}
+        folded_into: {type: string, description: "Like `caused_by`, but a resolved incident keeps it unless it paged afterwards. HTTP API only."}
+        silenced: {type: boolean, description: "Present and true if planned work covers all that would page. A resolved incident keeps it unless it paged. HTTP API only."}
+        explained_by: {type: string, description: "The store whose outage leads the open incident's message, whether or not its page is folded. HTTP API only."}
         recovering: {type: boolean, description: "Present and true while the open incident only waits for its recovery period: every member serves, no fault is left and no data was lost."}
         acknowledgement: {$ref: "#/components/schemas/Acknowledgement"}
     Acknowledgement:
@@ -1329,6 +1337,9 @@ components:
         summary: {type: string, description: "The impact, the facts and a proven cause in a few sentences, as in notifications. HTTP API and webhooks only."}
         pages: {type: boolean, description: "Whether it pages now. False while it is silenced, covered by the page of another incident, or over. HTTP API only."}
         caused_by: {type: string, description: "The store whose page stands for this one at every pager, while it does. HTTP API only."}
+        folded_into: {type: string, description: "Like `caused_by`, but a resolved incident keeps it unless it paged afterwards. HTTP API only."}
+        silenced: {type: boolean, description: "Present and true if planned work covers all that would page. A resolved incident keeps it unless it paged. HTTP API only."}
+        explained_by: {type: string, description: "The store whose outage leads the open incident's message, whether or not its page is folded. HTTP API only."}
         recovering: {type: boolean, description: "Present and true while the open incident only waits for its recovery period: every member serves, no fault is left and no data was lost."}
         extent: {type: string, description: "An opaque summary of what is wrong, for a request to acknowledge it. Absent once resolved. HTTP API only."}
         acknowledgement:
@@ -1373,9 +1384,9 @@ components:
               kind:
                 type: string
                 description: >-
-                  `ended`, `notified`, `notification-held`, `notification-failed`, `acknowledged`, `unacknowledged`, `acknowledgement-expired` or
-                  `acknowledgement-lapsed`. Ignore others.
-              subject: {type: string, description: "The condition, the receiver or the author."}
+                  `ended`, `notified`, `notification-held`, `notification-failed`, `acknowledged`, `unacknowledged`, `acknowledgement-expired`,
+                  `acknowledgement-lapsed`, `silenced`, `folded` or `inhibition-ended`. Ignore others.
+              subject: {type: string, description: "The condition, the receiver, the author, or what the page was folded into."}
               detail: {type: string, description: "The condition's member, the note, why an acknowledgement lapsed, or the message's status with the end of its hold or its error. May be empty."}
               reason: {type: string, description: "Why the message was due or held, such as `page` or `absence-grace`. Left out by an older agent."}
               explanation: {type: string, description: The reason as a sentence.}
@@ -1559,6 +1570,7 @@ components:
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
         maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
+        reservations: {type: array, items: {$ref: "#/components/schemas/Reservation"}}
         waiting: {$ref: "#/components/schemas/Waiting"}
         notifier: {$ref: "#/components/schemas/Notifier"}
     Notifier:
@@ -1625,6 +1637,7 @@ components:
         agents: {type: array, items: {type: string}, description: The agents that watch it; empty without a fleet.}
         incident: {$ref: "#/components/schemas/IncidentSummary"}
         maintenance: {type: array, items: {$ref: "#/components/schemas/Window"}}
+        reservations: {type: array, items: {$ref: "#/components/schemas/Reservation"}}
         waiting: {$ref: "#/components/schemas/Waiting"}
         notifier: {$ref: "#/components/schemas/Notifier"}
         labels: {type: object, additionalProperties: {type: string}, description: Its configured labels.}
@@ -1648,6 +1661,12 @@ components:
             type: object
             properties: {member: {type: string}, kind: {type: string, enum: [connect, read, write]}, seconds: {type: number}}
         terms: {type: object, additionalProperties: {type: string}, description: The system's own names for terms such as leader.}
+        advice:
+          type: object
+          description: >-
+            With `?advice`, each member's advice for the state in this response, without a new scrape. A reserved member is refused.
+            Before a restart, use `safe-to-restart`, which checks again. Absent if an older agent watches the cluster.
+          additionalProperties: {$ref: "#/components/schemas/RestartAdvice"}
         needs_handover: {type: boolean, description: "Whether stopping its leader causes a failover through a DCS, so that a restart should move it first."}
     Member:
       type: object
@@ -1732,6 +1751,17 @@ components:
         members: {type: array, items: {$ref: "#/components/schemas/HostMember"}}
         reservation:
           anyOf: [{$ref: "#/components/schemas/HostReservation"}, {type: "null"}]
+    Reservation:
+      type: object
+      description: An active reservation, whether or not it silences. That of a host is listed once for each of its clusters.
+      required: [cluster, member, holder, until, message]
+      properties:
+        cluster: {type: string}
+        member: {type: string, description: A text with spaces if a host's reservation covers any member.}
+        host: {type: string, description: Present if it is part of this host's reservation.}
+        holder: {type: string}
+        until: {type: string, format: date-time}
+        message: {type: string, description: "Who has reserved what, and what ends it."}
     HostMember:
       type: object
       required: [cluster, member, declared_host, address, leads, serving, store]

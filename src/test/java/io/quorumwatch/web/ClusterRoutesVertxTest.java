@@ -119,7 +119,7 @@ class ClusterRoutesVertxTest {
                          "leaders":["server-1"],"looked":true,"starting":false,"down":false,
                          "members":{"total":4,"up":3},"name":"acme","profile":"zipnet",
                          "service_needs":"majority",
-                         "quorum_lost":false,"status":"ready","votes":3, "unwatched_voters": 0, "removed": [], "labels": {},"stale":false,"agents":[],"incident":null,"maintenance":[],
+                         "quorum_lost":false,"status":"ready","votes":3, "unwatched_voters": 0, "removed": [], "labels": {},"stale":false,"agents":[],"incident":null,"maintenance":[], "reservations": [],
                          "waiting":[]}
                         """));
     }

@@ -97,6 +97,14 @@ class IncidentRoutesVertxTest {
     }
 
     @Test
+    void listsOnlyTheIncidentsOfTheNamedCluster() throws Exception {
+        assertThat(says(stall()).resolved()).isFalse();
+
+        assertThat(site.json(PATH + "?cluster=acme").getJsonArray("incidents")).hasSize(1);
+        assertThat(site.json(PATH + "?cluster=other").getJsonArray("incidents")).isEmpty();
+    }
+
+    @Test
     void listsTheOpenOnesBeforeTheResolvedOnesAndTheNewestOfThoseFirst() throws Exception {
         Incident first = says(stall());
         assertThat(says(flows()).resolved()).isTrue();

@@ -92,6 +92,43 @@ class ReservationRoutesVertxTest {
     }
 
     @Test
+    void everyAgentShowsAReservationAndApprovesNoMemberBesideIt() throws Exception {
+        assertThat(shownAdvice("b", "server-2").getBoolean("safe")).isTrue();
+        assertThat(reserve("c", "server-2", "alice").code()).isZero();
+
+        JsonObject expected = JsonObject.of(
+                "cluster", "acme", "member", "server-2", "holder", "alice", "until", "2026-05-01T12:05:00Z");
+        for (String agent : AGENTS) {
+            Site site = sites.get(agent);
+            for (JsonObject json : List.of(
+                    site.json("/api/v1/clusters").getJsonArray("clusters").getJsonObject(0),
+                    site.json("/api/v1/clusters/acme"),
+                    site.json("/api/v1/maintenance"))) {
+                assertThat(json.getJsonArray("reservations")).hasSize(1);
+                assertThat(json.getJsonArray("reservations").getJsonObject(0).getMap())
+                        .containsAllEntriesOf(expected.getMap());
+            }
+            for (String member : List.of("server-1", "server-2", "server-3")) {
+                assertThat(shownAdvice(agent, member).getMap())
+                        .containsEntry("safe", false)
+                        .containsEntry("reason", "reserved");
+            }
+        }
+        String url = "--url=127.0.0.1:" + sites.get("a").port();
+        assertThat(CliHarness.ofProgram().run("status", url).out())
+                .contains("RESERVED  acme  alice has reserved the restart of server-2 until 2026-05-01T12:05:00Z");
+        assertThat(CliHarness.ofProgram().run("status", "--format=json", url).out())
+                .contains("\"holder\":\"alice\"");
+    }
+
+    private JsonObject shownAdvice(String agent, String member) throws Exception {
+        return sites.get(agent)
+                .json("/api/v1/clusters/acme?advice")
+                .getJsonObject("advice")
+                .getJsonObject(member);
+    }
+
+    @Test
     void refusesOthersAcrossAHandoverAndRestartsUntilTheMemberHasRestartedAndServes() throws Exception {
         assertThat(reserve("c", "server-2", "alice").out())
                 .contains("is safe", "Reserved by alice until 2026-05-01T12:05:00Z.");

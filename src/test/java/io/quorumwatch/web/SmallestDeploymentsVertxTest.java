@@ -178,6 +178,11 @@ class SmallestDeploymentsVertxTest {
                     time.get(http.base().resolve("/api/v1/clusters/" + cluster + "/safe-to-restart?member=" + member)));
             assertThat(advice.path("message").asText()).contains(explanation);
             assertThat(advice.path("safe").asBoolean()).isEqualTo(safe);
+            JsonNode shown =
+                    http.get("/api/v1/clusters/" + cluster + "?advice").json().at("/advice/" + member);
+            for (String field : List.of("safe", "reason", "warnings")) {
+                assertThat(shown.path(field)).as(field).isEqualTo(advice.path(field));
+            }
         });
 
         assertThat(http.get("/api/v1/clusters/" + cluster).json().path("answers"))

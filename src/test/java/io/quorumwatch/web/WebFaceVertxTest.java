@@ -104,6 +104,8 @@ class WebFaceVertxTest {
     void aClusterIsNotReadyInsteadOfUnknownWhileTheAgentStarts() throws Exception {
         try (Site starting = Site.open()) {
             assertThat(starting.get("/health/acme").statusCode()).isEqualTo(503);
+            assertThat(starting.get("/health/agent").statusCode()).isEqualTo(503);
+            assertThat(starting.json("/health/agent").fieldNames()).contains("components", "details");
 
             starting.shows();
             for (String path : List.of("/health/acme", "/health/acme/leader", "/health/acme/members/server-1")) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.FreePorts;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.testing.process.RunningAgent;
 import java.io.IOException;
@@ -71,27 +72,29 @@ class WebUiDecisionsIT {
                 Browser browser = Browser.start();
                 RunningAgent agent = RunningAgent.run(silencedAndUncritical(alpha, kv))) {
             browser.open(agent.address());
-            browser.awaitText("h1", "All 2 clusters are serving");
+            browser.awaitCount(".clusters .state .good", 2);
 
             alpha.kill(0);
             kv.kill(0);
             agent.eventually(
-                    "both incidents have the severity of a page",
+                    "all incidents have the severity of a page",
                     view -> assertThat(view.get("/api/v1/incidents").json().path("incidents"))
                             .map(incident -> incident.path("severity").asText())
-                            .containsExactly("page", "page"));
+                            .containsExactly("page", "page", "page"));
 
+            browser.awaitCount(".clusters .paging", 2);
             browser.awaitText(".headline.paging h1", "kv is down");
-            browser.awaitText(".clusters li:not(.paging)", "alpha is down", "Does not page", "Maintenance");
-            assertThat(browser.texts(".clusters b")).containsExactly("kv", "alpha");
-            assertThat(browser.texts(".clusters .state")).containsExactly("✕ Down", "✕ Down");
+            browser.awaitText(".headline .explains", "This outage explains the incidents of db");
+            browser.awaitText(".clusters li:not(.paging)", "alpha is down", "Silenced", "Maintenance");
+            assertThat(browser.texts(".clusters b")).containsExactly("kv", "db", "alpha");
+            assertThat(browser.texts(".clusters li:not(:nth-child(2)) .state")).containsExactly("✕ Down", "✕ Down");
             assertThat(browser.texts(".clusters .paging").get(0))
                     .contains("Page")
                     .doesNotContain("Maintenance");
             browser.awaitText(".overall", "2 down");
             browser.awaitText("main > .notice", "suspended by the unplanned outage of kv");
             browser.click(".totals .bad");
-            browser.awaitCount(".clusters li", 2);
+            browser.awaitCount(".clusters li", 3);
             browser.checkLayout("silenced-outage");
 
             browser.click(".identity a[href$=kv]");
@@ -100,11 +103,26 @@ class WebUiDecisionsIT {
             browser.awaitText(".outages", "Ongoing");
             assertThat(browser.texts(".headline .toolbar").get(0)).contains("Opened at");
             browser.checkLayout("suspended-window");
+
+            browser.press(".explains a[href$=db]");
+            browser.awaitText(".explained-by", "Explained by the outage of its store kv.");
+            browser.checkLayout("dependent");
+            browser.press(".explained-by a");
+            browser.awaitText("h1", "kv is down");
+
+            browser.open(agent.address().resolve("/#/clusters/alpha"));
+            browser.awaitText(".conditions", "Silenced");
+            browser.checkLayout("silenced-cluster");
+            alpha.restart(0);
+            browser.awaitText(".incidents [data-label=Severity]", "Silenced");
+            browser.click(".incidents a");
+            browser.awaitText(".headline .toolbar", "Resolved", "Silenced");
+            browser.awaitText(".timeline", "Silenced");
             browser.leave();
         }
     }
 
-    /** The window of kv does not expect an outage. */
+    /** The window of kv does not expect an outage. db depends on kv, and never runs. */
     private static String silencedAndUncritical(EtcdCluster alpha, EtcdCluster kv) {
         String second = kv.quickConfiguration("kv");
         Instant until = Instant.now().plus(Duration.ofHours(1));
@@ -112,10 +130,14 @@ class WebUiDecisionsIT {
                 + second.substring(second.indexOf("  - name: kv"))
                 + """
                     critical: false
+                  - name: db
+                    profile: patroni
+                    parameters: {dcs: kv, committee-size: 1, election-timeout: 1s}
+                    members: [{name: pg-1, metrics: "http://127.0.0.1:%s"}]
                 maintenance:
                   - {clusters: [alpha], until: "%s", outage: true}
                   - {clusters: [kv], until: "%s"}
-                """.formatted(until, until);
+                """.formatted(FreePorts.takeStable(1).get(0), until, until);
     }
 
     @Test
@@ -125,6 +147,7 @@ class WebUiDecisionsIT {
                 RunningAgent agent = RunningAgent.run(writable(etcd.quickConfiguration("kv")))) {
             browser.open(agent.address());
             browser.awaitText(".headline.good h1", "kv is serving");
+            showsAReservationThatDoesNotSilence(browser, agent, etcd.member(1).name());
             etcd.kill(1);
             browser.click(".headline a");
             browser.awaitText("main", "Incident opened");
@@ -163,6 +186,24 @@ class WebUiDecisionsIT {
             browser.checkLayout("lapsed");
             browser.leave();
         }
+    }
+
+    private static void showsAReservationThatDoesNotSilence(Browser browser, RunningAgent agent, String member)
+            throws IOException {
+        PatchScript script = new PatchScript(new HttpProbe(agent.address()), TOKEN);
+        String path = "/api/v1/clusters/kv/reservations/" + member;
+        script.reserve(path);
+        browser.awaitText("main", "patch-script has reserved the restart of " + member + " until");
+        browser.awaitText(".members .advice .info", "Reserved");
+        assertThat(browser.texts(".members .advice .good")).isEmpty();
+        browser.checkLayout("reserved-member");
+
+        browser.click("nav [href='#/maintenance']");
+        browser.awaitText(".reservations", member, "kv", "patch-script");
+        browser.checkLayout("reservations");
+        script.end(path);
+        browser.awaitText(".reservations", "No restart is reserved.");
+        browser.click("nav [href='#/clusters']");
     }
 
     private String writable(String configuration) throws IOException {

@@ -51,12 +51,10 @@ class WebUiIT {
 
                 startsAndEndsMaintenance(browser, agent, etcd.member(victim).name());
 
-                etcd.kill(victim);
+                killsDuringAnApproval(browser, etcd, victim);
                 browser.awaitText(".headline.warning", "etcd.prod is serving, but", "has stopped", "Next step");
                 browser.awaitText(".causes", "Possible causes", cause);
                 browser.awaitText(".node.down", etcd.member(victim).name());
-                browser.click(".members button");
-                browser.awaitText(".members [role=status]", "No.");
                 assertThat(browser.texts("main").get(0).toLowerCase(Locale.ROOT))
                         .containsSubsequence("next step", "conditions", "possible causes")
                         .doesNotContain("bond", "committee", "undefined");
@@ -99,6 +97,16 @@ class WebUiIT {
                 browser.leave();
             }
         }
+    }
+
+    /** The first view that shows the stopped member approves no other. */
+    private static void killsDuringAnApproval(Browser browser, EtcdCluster etcd, int victim) {
+        browser.awaitCount(".members .advice .good", 3);
+        etcd.kill(victim);
+        browser.awaitCount(".members [data-label=State] .bad", 1);
+        assertThat(browser.texts(".members tr:not(:has([data-label=State] .bad)) .advice .if-current > .badge"))
+                .containsExactly("✕ No", "✕ No");
+        browser.awaitText(".members tr:has([data-label=State] .bad) .advice", "Yes");
     }
 
     private static void startsAndEndsMaintenance(Browser browser, RunningAgent agent, String member)
@@ -162,8 +170,10 @@ class WebUiIT {
 
             // A request for the cluster can fall into the moment in which a reset has removed it.
             browser.expectError("404");
+            browser.awaitText(".demo > .buttons", "Repair the faults");
+            browser.awaitText(".headline", "To acknowledge, you need a write token");
             clearsTheDemo(browser);
-            browser.press(".demo summary");
+            opensMoreFaults(browser);
             for (Fault fault : Fault.values()) {
                 String button = ".demo [name=" + fault.word() + "]";
                 browser.awaitText(button, fault.label());
@@ -185,7 +195,15 @@ class WebUiIT {
         }
     }
 
+    /** A reset closes them if the page is drawn while the cluster is removed. */
+    private static void opensMoreFaults(Browser browser) {
+        if (browser.texts(".demo details[open]").isEmpty()) {
+            browser.press(".demo summary");
+        }
+    }
+
     private static void clearsTheDemo(Browser browser) {
+        opensMoreFaults(browser);
         browser.press(".demo [name=clear]");
         browser.awaitText(".demo [role=status]", "started again");
         browser.awaitText(".headline.good h1", "acme.mainnet is serving");

@@ -3,13 +3,17 @@ package io.quorumwatch.web;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.quorumwatch.testing.Waiting;
 import io.quorumwatch.testing.browser.Browser;
 import io.quorumwatch.testing.process.EtcdCluster;
+import io.quorumwatch.testing.process.Eventually;
 import io.quorumwatch.testing.process.HttpProbe;
 import io.quorumwatch.testing.process.RunningAgent;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -72,6 +76,10 @@ class WebUiOutagesIT {
             HttpProbe api = new HttpProbe(agent.address());
             browser.open(agent.address());
             browser.awaitText(".headline.good h1", "kv is serving");
+            listsAndChecksHosts(
+                    browser,
+                    new PatchScript(api, TOKEN),
+                    "host-" + etcd.member(1).name());
             etcd.kill(etcd.follower());
             browser.click(".headline a");
             browser.awaitText("main", "Incident opened");
@@ -113,13 +121,53 @@ class WebUiOutagesIT {
             browser.click("dialog [type=submit]");
             browser.awaitCount("dialog", 0);
             assertThat(api.get("/api/v1/maintenance").json().path("windows")).hasSize(1);
+
+            browser.click("[name=start-maintenance]");
+            browser.type("#token", TOKEN);
+            browser.loseNextReply();
+            browser.click("dialog [type=submit]");
+            browser.awaitText("dialog [role=alert]", "may have taken effect");
+            browser.type("#duration", " 5 min");
+            browser.click("dialog [type=submit]");
+            browser.awaitCount("dialog", 0);
+            assertThat(api.get("/api/v1/maintenance").json().path("windows"))
+                    .map(window -> Duration.between(
+                            Instant.parse(window.path("from").asText()),
+                            Instant.parse(window.path("until").asText())))
+                    .containsExactly(Duration.ofMinutes(65), Duration.ofMinutes(150));
             browser.leave();
         }
+    }
+
+    private static void listsAndChecksHosts(Browser browser, PatchScript script, String host) throws IOException {
+        String path = "/api/v1/hosts/" + host + "/reservation";
+        script.reserve(path);
+        browser.press("nav [href='#/hosts']");
+        browser.awaitText(".hosts tbody tr:first-child", host, "Reserved", "by patch-script until");
+        browser.awaitText(".hosts", "3 of 3 hosts", "Leader");
+
+        browser.expectError("409");
+        Eventually.passes("the refusal of another host", Waiting.LIMIT, () -> {
+            if (browser.texts(".hosts .advice .bad").isEmpty()) {
+                browser.press(".hosts tr:last-child button");
+            }
+            assertThat(browser.texts(".hosts tr:last-child .advice").get(0))
+                    .contains("✕ No", "patch-script has reserved the host " + host);
+        });
+        assertThat(browser.texts(".hosts tr:last-child :focus")).containsExactly("Check");
+        browser.checkLayout("hosts");
+
+        script.end(path + "?force=true");
+        browser.awaitCount(".hosts [data-label=State] .good", 3);
+        assertThat(browser.texts(".hosts tr:last-child .advice"))
+                .containsExactly("The answer is out of date. Check again.");
+        browser.click("nav [href='#/clusters']");
     }
 
     private static String configuration(EtcdCluster etcd, Path journal) throws IOException {
         Path token = Files.writeString(journal.resolve("write.token"), TOKEN);
         return etcd.quickConfiguration("kv")
+                .replaceAll("\\{name: ([^,]+),", "{name: $1, host: host-$1,")
                 .replace("thresholds: {", "thresholds: {flap-seconds: 1, ")
                 .replace("directory: none", "directory: " + journal)
                 .replace("http: {", "http: {write-token-file: " + token + ", ");

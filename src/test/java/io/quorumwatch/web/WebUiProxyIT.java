@@ -100,7 +100,7 @@ class WebUiProxyIT {
                     "intervals", "u".repeat(cluster.get("intervals").asText().length() - 1) + "n");
         });
         browser.open(proxy.page(""));
-        browser.awaitText(".clusters", "down for 2 h");
+        browser.awaitText(".clusters", "down since");
         assertThat(browser.texts(".clusters .state")).containsExactly("✕ Down", "✕ Not ready");
         browser.awaitText(".overall", "1 down");
         browser.awaitCount(".clusters .strip .bad[d$='h1']", 1);
@@ -180,6 +180,78 @@ class WebUiProxyIT {
         browser.awaitCount(".clusters li", 3);
     }
 
+    @Test
+    void theFocusStaysOnALabelAndBackClearsOneAtATime() {
+        listWithAffected("a");
+        browser.open(proxy.page("#/clusters"));
+
+        browser.press(".labels [value='team=b']");
+        browser.awaitCount(".clusters li", 1);
+        assertThat(browser.texts(".labels :focus")).containsExactly("team=b");
+        browser.press(".labels [value='env=prod']");
+        browser.awaitCount(".labels [aria-pressed=true]", 2);
+
+        browser.back();
+        browser.awaitCount(".labels [aria-pressed=true]", 1);
+    }
+
+    @Test
+    void aLostHostTakesTheHeadlineAndLinksToItsClusters() throws IOException {
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode cluster = (ObjectNode) json.at("/clusters/0");
+            cluster.putObject("incident")
+                    .put("id", "acme-1")
+                    .put("pages", true)
+                    .put("severity", "page")
+                    .put("opened_at", Instant.now().toString())
+                    .put("title", "acme is down");
+            ObjectNode folded = cluster.deepCopy().put("name", "orders");
+            folded.withObjectProperty("incident")
+                    .put("pages", false)
+                    .put("folded_into", "acme")
+                    .put("title", "orders is down");
+            json.withArrayProperty("clusters").add(folded);
+        });
+        for (String path : List.of("/api/v1/hosts", "/api/v1/hosts?lost")) {
+            proxy.edit(path, json -> json.setAll(Pods.yaml("""
+                    hosts:
+                      - host: db-1
+                        names: [db-1, 10.0.0.1]
+                        members: [{cluster: acme, member: m1}, {cluster: orders, member: pg-1}]
+                        lost: {since: "2026-01-01T00:00:00Z", clusters: [acme, orders]}
+                    """)));
+        }
+        browser.open(proxy.page(""));
+
+        browser.awaitText(".headline", "The host db-1 is lost", "the silent members of acme, orders", "acme is down.");
+        browser.awaitText(".clusters li:last-child", "Folded into acme", "Its host db-1 is lost.");
+        browser.checkLayout("lost-host-overview");
+        browser.press("h1 a");
+        browser.awaitText(".hosts", "Lost", "since 2026-01-01", "orders pg-1");
+        browser.checkLayout("lost-host");
+
+        browser.expectError("404");
+        browser.press(".explains a");
+        browser.awaitText(".explained-by", "Its host db-1 is lost.");
+    }
+
+    @Test
+    void anOutageIsRedBeforeItPages() {
+        proxy.edit("/api/v1/clusters", json -> {
+            ObjectNode cluster = ((ObjectNode) json.at("/clusters/0")).put("down", true);
+            cluster.putObject("incident")
+                    .put("id", "acme-1")
+                    .put("pages", false)
+                    .put("severity", "warning")
+                    .put("opened_at", Instant.now().toString())
+                    .put("title", "acme is down");
+            json.withArrayProperty("clusters").add(cluster.deepCopy().put("name", "other"));
+        });
+        browser.open(proxy.page(""));
+
+        browser.awaitText(".headline.bad:not(.paging)", "acme is down");
+    }
+
     private void listWithAffected(String affected) {
         proxy.edit("/api/v1/clusters", json -> {
             ObjectNode template = ((ObjectNode) json.at("/clusters/0"))
@@ -191,7 +263,8 @@ class WebUiProxyIT {
             for (String name : List.of("a", "b", "c")) {
                 clusters.add(template.deepCopy()
                         .put("name", name)
-                        .put("status", name.equals(affected) ? "affected" : "ready"));
+                        .put("status", name.equals(affected) ? "affected" : "ready")
+                        .set("labels", json.objectNode().put("env", "prod").put("team", name)));
             }
         });
     }
@@ -344,6 +417,9 @@ class WebUiProxyIT {
         browser.awaitText(".stale-banner", "This data is stale", "502", "Last update at");
         browser.awaitText(".overall", "Unknown");
         assertThat(browser.texts(".answers li")).isNotEmpty().allMatch(answer -> answer.contains("Unknown"));
+        assertThat(browser.texts(".advice"))
+                .hasSize(2)
+                .allMatch(answer -> answer.strip().equals("? Unknown"));
         browser.awaitCount(".stale .node.down", 2);
         browser.checkLayout("stale");
 
@@ -354,7 +430,7 @@ class WebUiProxyIT {
     @Test
     void showsMaintenanceOnEveryPageAndForeignTextAsText() {
         proxy.edit(
-                "/api/v1/clusters/acme",
+                "/api/v1/clusters/acme?advice",
                 json -> ((ObjectNode) json.at("/members/0")).put("name", MARKUP).put("error", MARKUP));
         Map.of("clusters", "acme", "incidents", "Incidents", "maintenance", "Maintenance", "fleet", "No fleet")
                 .forEach((page, title) -> {
@@ -368,7 +444,7 @@ class WebUiProxyIT {
     @Test
     void listsConditionsWorstFirstAndMembersWithWholeNamesAndServingState() throws IOException {
         String longName = "etcd-0.etcd-headless.storage.svc.cluster.local:2379";
-        proxy.edit("/api/v1/clusters/acme", json -> {
+        proxy.edit("/api/v1/clusters/acme?advice", json -> {
             ObjectNode template = (ObjectNode) json.at("/members/0");
             ArrayNode members = json.putArray("members");
             for (String name : List.of(longName, "127.0.0.1:35001", "m1")) {
@@ -381,6 +457,9 @@ class WebUiProxyIT {
                     .put("since", "2026-01-01T00:00:00Z");
             ((ObjectNode) members.get(1)).putObject("serving").put("state", "unknown");
             ((ObjectNode) members.get(2)).put("up", true).putNull("failure");
+            ObjectNode advice =
+                    json.withObject("/advice/m1").put("safe", true).put("message", "Quorum holds. Rounds stop.");
+            advice.putArray("warnings").add("Rounds stop.");
             ArrayNode findings = json.putArray("findings");
             for (String key : List.of("grpc-slow warning", "wrong-url page", "quorum-lost critical")) {
                 findings.addObject()
@@ -402,19 +481,15 @@ class WebUiProxyIT {
                         cutOff -> assertThat(cutOff).contains("Not serving", "Cut off since 2026-01-01"),
                         absent -> assertThat(absent).isEqualTo("–"));
 
-        proxy.edit(
-                "/api/v1/clusters/acme/safe-to-restart?member=m1",
-                json -> json.removeAll()
-                        .put("safe", true)
-                        .put("message", "Quorum holds. Rounds stop.")
-                        .putArray("warnings")
-                        .add("Rounds stop."));
-        browser.click(".members button");
         browser.awaitText(".advice .notice.warning", "Rounds stop.");
         assertThat(browser.texts(".advice").get(0))
-                .startsWith("Yes. Quorum holds.")
+                .startsWith("✓ Yes Quorum holds.")
                 .containsOnlyOnce("Rounds stop.");
         browser.checkLayout("long-names");
+        assertThat(proxy.requested())
+                .contains("/api/v1/incidents?cluster=acme")
+                .doesNotContain("/api/v1/incidents")
+                .noneMatch(path -> path.contains("safe-to-restart"));
     }
 
     @Test

@@ -51,7 +51,7 @@ public final class IncidentActivity {
         return loading;
     }
 
-    /** Records the conditions that have ended, and lets an acknowledgement lapse. Pass every change of every incident. */
+    /** Records the conditions that have ended and the changes of a silence, and lets an acknowledgement lapse. Pass every change of every incident. */
     public synchronized void update(Incident incident) {
         Incident before =
                 incident.resolved() ? open.remove(incident.watched()) : open.put(incident.watched(), incident);
@@ -77,10 +77,15 @@ public final class IncidentActivity {
                     .removeIf(other ->
                             other.id().equals(incident.id()) && !other.watched().equals(incident.watched()));
         }
+        inhibitions(incident).changeOfSilence().ifPresent(this::add);
         Acknowledgement known = acknowledgements.get(incident.id());
         if (known != null && !known.lapsed() && known.after(incident).lapsed()) {
             lapse(known, incident);
         }
+    }
+
+    public synchronized Inhibitions inhibitions(Incident incident) {
+        return new Inhibitions(incident, eventsOf(incident.id()));
     }
 
     private void lapse(Acknowledgement known, Incident incident) {
@@ -200,8 +205,14 @@ public final class IncidentActivity {
         return List.copyOf(waiting.getOrDefault(cluster, List.of()));
     }
 
-    /** Replaces the stores whose pages stand for those of other clusters, by cluster. It is neither stored nor shared. */
+    /** Replaces the stores whose pages stand for those of other clusters, by cluster. Only the changes are stored and shared, as events. */
     public synchronized void showFolded(Map<String, String> storeByCluster) {
+        for (Incident incident : open.values()) {
+            String cause = storeByCluster.get(incident.watched());
+            if (cause != null || folded.containsKey(incident.watched())) {
+                inhibitions(incident).changeOfFold(cause).ifPresent(this::add);
+            }
+        }
         folded = storeByCluster;
     }
 

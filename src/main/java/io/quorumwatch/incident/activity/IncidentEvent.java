@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param incident the incident's id
  * @param kind one of the constants. It is text, because a later release may add kinds
- * @param subject the condition, the receiver or the author
+ * @param subject the condition, the receiver, the author, or what a page was folded into
  * @param detail the condition's member, the message's status, the note or why an acknowledgement lapsed; may be empty. For a held or failed message it is never a bare
  *     status, which an earlier release would take for the record of a delivery
  * @param reason the key of a message's reason, or null. Earlier releases drop it, so it has no part in {@link #OLDEST_FIRST}
@@ -41,6 +41,10 @@ public record IncidentEvent(
     public static final String UNACKNOWLEDGED = "unacknowledged";
     public static final String ACKNOWLEDGEMENT_EXPIRED = "acknowledgement-expired";
     public static final String ACKNOWLEDGEMENT_LAPSED = "acknowledgement-lapsed";
+
+    public static final String SILENCED = "silenced";
+    public static final String FOLDED = "folded";
+    public static final String INHIBITION_ENDED = "inhibition-ended";
 
     public static final Set<String> MESSAGE_KINDS = Set.of(NOTIFIED, HELD, FAILED);
 

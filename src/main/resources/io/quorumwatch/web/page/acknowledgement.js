@@ -27,14 +27,14 @@ export function acknowledgedNotice(acknowledgement, now) {
 
 /**
  * One button serves both directions, so that it keeps the focus when the dialog closes. It is absent if this reader cannot use it.
- * @param {Incident} incident @param {boolean} writable @param {Login} login
+ * @param {Incident} incident @param {boolean} writable @param {Login} login @param {boolean} demo
  */
-export function acknowledgeButton(incident, writable, login) {
+export function acknowledgeButton(incident, writable, login, demo) {
   const given = incident.acknowledgement;
   const [action, title] = given ? ['unacknowledge', 'Undo acknowledgement'] : ['acknowledge', 'Acknowledge'];
   const byLogin = login.may_acknowledge;
   if (!writable && !byLogin) {
-    return nothing;
+    return demo ? html`<small class="aside">To acknowledge, you need a write token, and the demo has none.</small>` : nothing;
   }
   const fields = html`
     <p>${given ? 'Reminders will resume.' : 'This stops reminders until the incident gets worse. Updates and a new outage are still sent.'}</p>

@@ -38,8 +38,8 @@ export async function request(path, method = 'GET', { token, body: json, key } =
   if (response.status === 401) {
     throw new Error('a proxy rejected the login in the Authorization header (HTTP status 401); reload the page and log in');
   }
-  // A health report is valid with status 503.
-  if (!body || !(response.ok || body.components)) {
+  // A health report is valid with status 503, and a host's refusal with 409.
+  if (!body || !(response.ok || body.components || body.safe === false)) {
     throw new Error(`unexpected response with HTTP status ${response.status}`);
   }
   return body;

@@ -17,6 +17,9 @@ export function findingText(findings) {
 /** @param {Finding} a @param {Finding} b */
 const worstFirst = (a, b) => severityRank(b.severity) - severityRank(a.severity) || a.since.localeCompare(b.since);
 
+/** A condition pages only if its incident does. @param {Finding} finding @param {Cluster} cluster */
+const conditionBadge = ({ severity }, cluster) => openBadge({ pages: true, ...cluster.incident, severity, recovering: false }, cluster);
+
 /** @param {Cluster} cluster @param {number} now */
 export function conditions(cluster, now) {
   // During its recovery period, this warning would contradict the outage that it warned of.
@@ -35,7 +38,7 @@ export function conditions(cluster, now) {
     <ul class="conditions">
       ${active.map(
         (group) => html`<li>
-          <span>${group[0].state === 'firing' ? openBadge({ severity: group[0].severity, pages: cluster.incident?.pages ?? true }, cluster) : badge('unknown', 'Pending')}</span>
+          <span>${group[0].state === 'firing' ? conditionBadge(group[0], cluster) : badge('unknown', 'Pending')}</span>
           <span title=${group[0].condition}>${findingText(group)} <small>since ${time(group[0].since, now)}</small></span>
         </li>`,
       )}

@@ -34,9 +34,12 @@ const repair = () => report(request(FAULTS, 'DELETE').then(() => 'The faults are
 
 const clear = () => report(request(`${FAULTS}?reset=true`, 'DELETE').then(() => 'The demo has started again with a healthy committee.'));
 
+/** The second click of a double click would hit another server. @param {() => unknown} action */
+const oncePerClick = (action) => (/** @type {MouseEvent} */ event) => event.detail > 1 || action();
+
 /** @param {Fault} fault */
 const faultButton = (fault) =>
-  html`<button name=${fault.fault} class=${fault.active.length ? 'active' : ''} @click=${() => inject(fault)}>
+  html`<button name=${fault.fault} class=${fault.active.length ? 'active' : ''} @click=${oncePerClick(() => inject(fault))}>
     ${fault.label}${fault.active.length ? ' (active)' : ''}
   </button>`;
 
@@ -49,14 +52,14 @@ export function demoControls(faults) {
     <p>This demo simulates <b>zipnet</b>, an anonymous broadcast network that needs every server to finish a round of messages.</p>
     <div class="buttons">
       ${faults.filter(({ fault }) => BASIC.includes(fault)).map(faultButton)}
-      <button name="clear" @click=${clear}>Clear all</button>
+      <button name="repair" @click=${repair}>Repair the faults</button>
     </div>
     <p role="status">${outcome}</p>
     <details>
-      <summary>More faults, and repair</summary>
+      <summary>More faults, and a new start</summary>
       <div class="buttons">
         ${faults.filter(({ fault }) => !BASIC.includes(fault)).map(faultButton)}
-        <button name="repair" @click=${repair}>Repair the faults</button>
+        <button name="clear" @click=${oncePerClick(clear)}>Clear all, with the history</button>
       </div>
     </details>
   </section>`;

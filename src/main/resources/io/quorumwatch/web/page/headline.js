@@ -7,17 +7,21 @@ import { keepUnits } from './format.js';
 import { stepText } from './step.js';
 import { SYMBOLS, clusterTone, isRecovering, severityTone } from './widgets.js';
 
-/** @typedef {{tone: Tone, title: unknown, facts?: string, step?: string, paging?: boolean}} Headline */
+/** @typedef {{tone: Tone, title: unknown, facts?: string, links?: unknown, step?: string, paging?: boolean}} Headline */
 
 /** @param {Headline} content @param {number} now @param {unknown} footer */
-export const headline = ({ tone, title, facts, step, paging }, now, footer = nothing) =>
+export const headline = ({ tone, title, facts, links, step, paging }, now, footer = nothing) =>
   html`<section class="card headline ${tone} ${paging ? 'paging' : ''}">
     <header><span aria-hidden="true">${SYMBOLS[tone]}</span><h1>${typeof title === 'string' ? keepUnits(title) : title}</h1></header>
+    ${links ? html`<div class="explains">${links}</div>` : nothing}
     ${facts ? html`<p class="facts">${keepUnits(facts)}</p>` : nothing}
     ${step ? html`<div class="next"><h2>Next step</h2><p>${stepText(step, now)}</p></div>` : nothing} ${footer}
   </section>`;
 
 const RECOVERING = 'There is nothing to do. The incident closes by itself after its recovery period.';
+
+/** An outage is a warning for its first seconds. @param {string} severity @param {ClusterBase | undefined} cluster @returns {Tone} */
+const openTone = (severity, cluster) => (cluster?.down ? 'bad' : severityTone(severity));
 
 /** @param {Incident} incident @param {ClusterBase | undefined} cluster @returns {Headline} */
 export function incidentHeadline(incident, cluster) {
@@ -27,7 +31,7 @@ export function incidentHeadline(incident, cluster) {
   }
   const ended = resolution === 'removed' ? 'info' : 'good';
   return {
-    tone: resolved ? ended : severityTone(severity),
+    tone: resolved ? ended : openTone(severity, cluster),
     title: message.title,
     facts: message.facts.join(' '),
     step: message.step,
@@ -42,7 +46,7 @@ export function clusterHeadline(cluster) {
     return { tone: 'unknown', title: `No current data for ${name}` };
   }
   if (incident) {
-    const tone = isRecovering(incident, cluster) ? 'good' : severityTone(incident.severity);
+    const tone = isRecovering(incident, cluster) ? 'good' : openTone(incident.severity, cluster);
     return { tone, title: incident.title, paging: incident.pages };
   }
   const tone = clusterTone(cluster);

@@ -8,7 +8,7 @@ import { request } from './api.js';
 import { duration, keepUnits } from './format.js';
 import { receiversWithFailedPage } from './message-outcomes.js';
 import { incidentUrl } from './routes.js';
-import { badge, openBadge, severityBadge, table, time } from './widgets.js';
+import { badge, inhibitedBadge, openBadge, severityBadge, table, time } from './widgets.js';
 
 /** @param {ClusterBase[]} clusters @returns {Promise<Page>} */
 export async function incidentListPage(clusters) {
@@ -39,7 +39,7 @@ export function incidentTable(title, incidents, now, clusters = []) {
       html`<a href=${incidentUrl(id)}><b>${titleOf(incident)}</b></a> ${acknowledgedBadge(acknowledgement)} ${failedPageBadge(incident)}
         <small class="line">${keepUnits(message.facts.join(' '))}</small>`,
       watched,
-      resolved ? severityBadge(incident.severity) : openBadge(incident, clusters.find(({ name }) => name === watched)),
+      resolved ? (inhibitedBadge(incident) ?? severityBadge(incident.severity)) : openBadge(incident, clusters.find(({ name }) => name === watched)),
       time(opened, now),
       duration((resolved ? Date.parse(resolved) : now) - Date.parse(opened)),
     ];

@@ -89,7 +89,7 @@ function navigation(common) {
       ${label(section)} ${amount ? html`<span class="count">${amount}</span>` : nothing}
     </a>`;
   return html`<nav aria-label="Main">
-    ${link('clusters')} ${link('incidents', common?.overview.clusters.filter((cluster) => cluster.incident).length)}
+    ${link('clusters')} ${link('hosts')} ${link('incidents', common?.overview.clusters.filter((cluster) => cluster.incident).length)}
     ${link('maintenance', common?.maintenance.windows.length)}
     ${common?.fleet.enabled ? link('fleet', common.fleet.problems.length) : nothing}
   </nav>`;

@@ -8,6 +8,7 @@ import { clusterPage } from './cluster.js';
 import { fleetPage } from './fleet.js';
 import { keepingFocus } from './focus.js';
 import { headline } from './headline.js';
+import { fetchLostHosts, hostsPage } from './hosts.js';
 import { incidentPage } from './incident.js';
 import { incidentListPage } from './incident-list.js';
 import { layout, updateTab } from './layout.js';
@@ -41,7 +42,8 @@ async function loadCommon() {
     request('api/v1/fleet'),
     cached('page/features.json', 60_000),
   ]);
-  return { overview, agent, maintenance, fleet, faults: features.demo ? (await request('api/v1/demo/faults')).faults : null };
+  const lostHosts = await fetchLostHosts(overview.clusters);
+  return { overview, agent, maintenance, fleet, lostHosts, faults: features.demo ? (await request('api/v1/demo/faults')).faults : null };
 }
 
 /** @param {Common} common @returns {Page | Promise<Page>} */
@@ -53,9 +55,11 @@ function loadPage(common) {
   }
   switch (section) {
     case 'clusters':
-      return id || clusters.length === 1 ? clusterPage(common, id || clusters[0].name) : overviewPage(clusters);
+      return id || clusters.length === 1 ? clusterPage(common, id || clusters[0].name) : overviewPage(clusters, common.lostHosts);
     case 'incidents':
-      return id ? incidentPage(clusters, id, common.maintenance.writable) : incidentListPage(clusters);
+      return id ? incidentPage(common, id) : incidentListPage(clusters);
+    case 'hosts':
+      return hostsPage(clusters, id);
     case 'maintenance':
       return maintenancePage(common);
     case 'fleet':

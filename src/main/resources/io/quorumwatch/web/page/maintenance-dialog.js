@@ -4,8 +4,8 @@
 /** @import { MaintenanceWindow } from './types.js' */
 /** @import { Write } from './write-dialog.js' */
 import { html, nothing } from './lit-html.js';
-import { request } from './api.js';
-import { field, oneLine, openDialog } from './write-dialog.js';
+import { nullOn, request } from './api.js';
+import { field, mayHaveSucceeded, oneLine, openDialog } from './write-dialog.js';
 
 /** @typedef {{text: string, cluster: string, members: string[]}} Scope */
 
@@ -30,7 +30,9 @@ export function startButton(scopes, writable) {
 /** @param {Scope[]} scopes @returns {Write} */
 function startWindow(scopes) {
   const key = crypto.getRandomValues(new Uint32Array(4)).join('-');
-  return (form, token) => {
+  /** The bodies of the attempts that may have started a window. @type {Map<string, object>} */
+  const attempts = new Map();
+  return async (form, token) => {
     const { cluster, members } = scopes[Number(field(form, 'scope').value)];
     const body = {
       clusters: [cluster],
@@ -39,8 +41,30 @@ function startWindow(scopes) {
       reason: oneLine(form, 'reason'),
       outage: field(form, 'outage').checked,
     };
-    return request(PATH, 'POST', { token, body, key });
+    const wanted = JSON.stringify(body);
+    const started = await request(PATH, 'POST', { token, body, key }).catch((failure) => {
+      if (mayHaveSucceeded(failure)) {
+        attempts.set(wanted, body);
+      }
+      throw failure;
+    });
+    attempts.set(wanted, body);
+    for (const [text, earlier] of attempts) {
+      if (text !== wanted) {
+        await withdraw({ token, body: earlier, key });
+        attempts.delete(text);
+      }
+    }
+    return started;
   };
+}
+
+/** Ends the window of an attempt whose response was lost. Only a repeat of that request reveals its id. @param {{token: string, body: object, key: string}} attempt */
+async function withdraw(attempt) {
+  const window = await request(PATH, 'POST', attempt).catch(nullOn(400, 409));
+  if (window) {
+    await request(`${PATH}/${encodeURIComponent(window.id)}`, 'DELETE', { token: attempt.token });
+  }
 }
 
 /** @param {MaintenanceWindow} window @param {string} scope @param {boolean} writable */

@@ -1,11 +1,12 @@
 // @ts-check
-// Maintenance windows. Active ones appear on every page, because a forgotten window hides real faults.
+// Maintenance windows and reservations. Active windows appear on every page, because a forgotten window hides real faults.
 
-/** @import { Common, MaintenanceWindow, Page } from './types.js' */
+/** @import { Common, MaintenanceWindow, Page, Reservation } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { capitalise, count, duration, label, names } from './format.js';
+import { capitalise, count, duration, groupBy, label, names } from './format.js';
 import { endButton, startButton } from './maintenance-dialog.js';
-import { badge, notice, table, time } from './widgets.js';
+import { withTimes } from './step.js';
+import { badge, clusterLink, notice, table, time } from './widgets.js';
 
 const MAX_NOTICES = 2;
 
@@ -33,8 +34,28 @@ export function maintenanceNotices({ windows, problems }, now) {
   return [lines.length ? notice('info', lines) : nothing, problems.map((problem) => notice('warning', problem))];
 }
 
+/** @param {Reservation[]} reservations @param {number} now */
+export const reservationNotices = (reservations, now) =>
+  reservations.map(({ message }) => html`<div class="reservation">${notice('info', withTimes(message, now))}</div>`);
+
+/** @param {Reservation[]} reservations */
+export const reservedBadge = (reservations) =>
+  reservations.length ? html`<span class="reserved">${badge('info', `Reserved by ${names(reservations.map(({ holder }) => holder))}`)}</span>` : nothing;
+
+/** The parts of a host's reservation share a row. @param {Reservation[]} reservations @param {number} now */
+function reservationTable(reservations, now) {
+  const rows = groupBy(reservations, ({ host, cluster, member, holder, until }) => [host ?? [cluster, member], holder, until]).map((parts) => {
+    const { host, member, holder, until } = parts[0];
+    return [html`<b>${host ? `Host ${host}` : member}</b>`, parts.map(({ cluster }) => html`${clusterLink(cluster)} `), holder, time(until, now)];
+  });
+  return html`<section class="card reservations">
+    <h2>Reservations</h2>
+    ${rows.length ? table(['Restart of', 'Clusters', 'Holder', 'Until'], rows) : html`<p>No restart is reserved.</p>`}
+  </section>`;
+}
+
 /** @param {Common} common @returns {Page} */
-export function maintenancePage({ overview, faults, maintenance: { windows, writable } }) {
+export function maintenancePage({ overview, faults, maintenance: { windows, reservations, writable } }) {
   const scopes = overview.clusters.map(({ name }) => ({ text: name, cluster: name, members: [] }));
   return {
     title: 'Maintenance',
@@ -45,7 +66,8 @@ export function maintenancePage({ overview, faults, maintenance: { windows, writ
           : html`<p>No window is active or scheduled.</p>`}
         <small>A window silences notifications.
           ${writable ? "For one member, start it on the cluster's page." : howToEnable(faults)}</small>
-      </section>`,
+      </section>
+      ${reservationTable(reservations, now)}`,
   };
 }
 

@@ -1,19 +1,12 @@
 // @ts-check
-// The members of a cluster, with restart advice on request.
+// The members of a cluster, each with the restart advice that came in the same response.
 
 /** @import { Cluster, Member, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
-import { clusterPath, messageOf, request } from './api.js';
+import { adviceBadge, adviceDetails, whileCurrent } from './advice.js';
 import { byName, capitalise, duration, label, quantity } from './format.js';
 import { appliesTo } from './maintenance.js';
-import { redraw } from './routes.js';
-import { badge, notice, table, time } from './widgets.js';
-
-/** Advice holds only for the moment it was given, so it disappears. */
-const ADVICE_SHOWN_MS = 15_000;
-
-/** @type {{cluster: string, member: string, content: unknown, at: number} | null} */
-let advice = null;
+import { badge, table, time } from './widgets.js';
 
 /** @param {Cluster} cluster @param {Member} member @returns {[Tone, string]} */
 export function memberStatus(cluster, { name, up, failure, state, serving }) {
@@ -44,11 +37,14 @@ export function memberTable(cluster, now) {
     [terms.index, (member) => current(member, member.signals['commit-index'])],
     ['Lag', (member) => current(member, cluster.lag[member.name]?.entries)],
     [terms.links, (member) => current(member, member.signals.bonds)],
-    ['Restart', (member) => (member.up ? restartCell(cluster.name, member.name) : null)],
+    ['Safe to restart', (member) => restartCell(cluster, member, now)],
   ];
   const used = columns.filter(([, cell]) => members.some(cell));
   return html`<section class="card members">
-    <h2>${capitalise(terms.members)}</h2>
+    <div class="heading">
+      <h2>${capitalise(terms.members)}</h2>
+      <small class="aside">Each answer is for one restart, as of the latest scrape. Run <code>quorumwatch safe-to-restart</code> just before it.</small>
+    </div>
     ${members.length
       ? table(used.map(([heading]) => capitalise(heading)), members.map((member) => used.map(([, cell]) => cell(member) ?? '–')))
       : html`<p>No ${terms.members} were discovered.</p>`}
@@ -74,23 +70,12 @@ function servingCell({ state, reason, since }, now) {
     ${reason ? html`<small class="line">${label(reason)}${since ? html` since ${time(since, now)}` : nothing}</small>` : nothing}`;
 }
 
-/** @param {string} cluster @param {string} member */
-function restartCell(cluster, member) {
-  const check = async () => {
-    const content = await request(`${clusterPath(cluster)}/safe-to-restart?member=${encodeURIComponent(member)}`).then(
-      adviceText,
-      (failure) => `Unknown: ${messageOf(failure)}.`,
-    );
-    advice = { cluster, member, content, at: Date.now() };
-    redraw();
-  };
-  const shown = advice?.cluster === cluster && advice.member === member && Date.now() - advice.at < ADVICE_SHOWN_MS;
-  return html`<button aria-label="Safe to restart? ${member}" @click=${check}>Safe to restart?</button>
-    <div class="advice" role="status">${shown ? advice?.content : nothing}</div>`;
+/** @param {Cluster} cluster @param {Member} member @param {number} now */
+function restartCell(cluster, { name }, now) {
+  const advice = cluster.advice?.[name];
+  if (!advice) {
+    return html`${badge('unknown', 'Unknown')} <small>An older agent watches this cluster.</small>`;
+  }
+  const reserved = advice.reason === 'reserved' && advice.blocking.includes(name);
+  return html`<div class="advice">${whileCurrent(html`${adviceBadge(advice.safe, reserved)} ${adviceDetails(advice, now)}`)}</div>`;
 }
-
-/** The message ends with the warnings. @param {{safe: boolean, message: string, warnings: string[]}} advice */
-const adviceText = ({ safe, message, warnings }) => [
-  `${safe ? 'Yes' : 'No'}. ${message.replace(warnings.join(' '), '')}`,
-  warnings.map((warning) => notice('warning', warning)),
-];

@@ -1,18 +1,19 @@
 // @ts-check
 // All clusters, worst first. The number of requests does not depend on the number of clusters.
 
-/** @import { ClusterSummary, Page, StatusHistory, Strip, Tone } from './types.js' */
+/** @import { ClusterSummary, Host, Page, StatusHistory, Strip, Tone } from './types.js' */
 import { html, nothing } from './lit-html.js';
 import { acknowledgedBadge } from './acknowledgement.js';
 import { fetchHistory } from './api.js';
 import { availabilityCell } from './availability.js';
 import { labelsOf, quorumText } from './cluster.js';
+import { causeTexts, causesFirst, clustersOn, dependentsOf, dependentsText, lostHeadline, lostHostsOf } from './explanations.js';
 import { byName, count, duration, groupBy, keepUnits, moment, names } from './format.js';
 import { clusterHeadline, headline } from './headline.js';
-import { appliesTo } from './maintenance.js';
-import { clusterUrl, currentRoute, incidentUrl, setQuery } from './routes.js';
+import { appliesTo, reservedBadge } from './maintenance.js';
+import { clusterUrl, currentRoute, hostUrl, incidentUrl, setQuery, setSearch } from './routes.js';
 import { STATUS_LEGEND, rangeButtons, statusSeries, strip, stripLegend, stripSummary } from './strip.js';
-import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, isRecovering, isStarting, messagePage, openBadge, severityRank, severityTone } from './widgets.js';
+import { SYMBOLS, badge, clusterBadge, clusterLink, clusterTone, isRecovering, isStarting, messagePage, openBadge, severityRank, severityTone, time } from './widgets.js';
 
 const MAX_ROWS = 500;
 const MAX_LABELS = 12;
@@ -45,18 +46,18 @@ const worstFirst = (a, b) =>
 /** @param {ClusterSummary} cluster */
 const inMaintenance = (cluster) => cluster.maintenance.some((window) => appliesTo(window, cluster.name));
 
-/** @param {ClusterSummary[]} clusters @returns {Promise<Page>} */
-export async function overviewPage(clusters) {
+/** @param {ClusterSummary[]} clusters @param {Host[]} lostHosts @returns {Promise<Page>} */
+export async function overviewPage(clusters, lostHosts) {
   if (!clusters.length) {
     return messagePage('No clusters', 'The agent is not watching any cluster yet.');
   }
   const history = await fetchHistory();
-  const sorted = [...clusters].sort(worstFirst);
-  return { title: 'Clusters', render: (now) => overview(sorted, history, now) };
+  const sorted = causesFirst([...clusters].sort(worstFirst));
+  return { title: 'Clusters', render: (now) => overview(sorted, lostHosts, history, now) };
 }
 
-/** @param {ClusterSummary[]} clusters @param {StatusHistory} history @param {number} now */
-function overview(clusters, history, now) {
+/** @param {ClusterSummary[]} clusters @param {Host[]} lostHosts @param {StatusHistory} history @param {number} now */
+function overview(clusters, lostHosts, history, now) {
   const { query } = currentRoute();
   const status = query.get('status');
   const filter = query.get('q') ?? '';
@@ -66,7 +67,7 @@ function overview(clusters, history, now) {
   const strips = new Map(history.clusters.map((each) => [each.name, each]));
   const series = statusSeries(history);
   return html`
-    ${headline(overallHeadline(matching, matching.length < clusters.length), now)}
+    ${headline(overallHeadline(matching, lostHosts, matching.length < clusters.length), now)}
     <div class="totals" role="group" aria-label="Filter by status">
       ${STATUSES.map(({ key, tone, text }) => {
         const total = labelled.filter((cluster) => clusterTone(cluster) === tone).length;
@@ -78,7 +79,7 @@ function overview(clusters, history, now) {
     <section class="card">
       <div class="toolbar">
         <input type="search" aria-label="Filter clusters" placeholder="Name, label, profile, cause or agent" .value=${filter}
-          @input=${(/** @type {{target: HTMLInputElement}} */ event) => setQuery('q', event.target.value)}>
+          @input=${(/** @type {{target: HTMLInputElement}} */ event) => setSearch(event.target.value)}>
         <small role="status">${Math.min(matching.length, MAX_ROWS)} of ${count(clusters.length, 'cluster')}</small>
         ${rangeButtons()} ${stripLegend(STATUS_LEGEND)}
       </div>
@@ -88,22 +89,20 @@ function overview(clusters, history, now) {
         <span class="uptime">24 hours</span><span class="uptime">30 days</span><span class="day">Since ${moment(series.from, now).slice(0, -3)}</span>
       </div>
       <ul class="clusters">
-        ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, series.of(cluster.name), strips.get(cluster.name), now))}
+        ${matching.slice(0, MAX_ROWS).map((cluster) => row(cluster, lostHosts, series.of(cluster.name), strips.get(cluster.name), now))}
       </ul>
     </section>
   `;
 }
 
-/** @param {ClusterSummary[]} clusters those shown, worst first @param {boolean} filtered @returns {import('./headline.js').Headline} */
-function overallHeadline(clusters, filtered) {
+/** @param {ClusterSummary[]} clusters those shown, worst first @param {Host[]} lostHosts @param {boolean} filtered @returns {import('./headline.js').Headline} */
+function overallHeadline(clusters, lostHosts, filtered) {
   if (!clusters.length) {
     return { tone: 'unknown', title: 'No cluster matches the filter' };
   }
   const [worst, ...others] = clusters.filter((cluster) => cluster.incident || !(isStarting(cluster) || clusterTone(cluster) === 'good'));
   if (worst) {
-    const content = clusterHeadline(worst);
-    const facts = others.length ? `${count(others.length, 'more cluster')} to check: ${names(others.map(({ name }) => name), 5)}.` : '';
-    return { ...content, title: html`<a href=${clusterUrl(worst.name)}>${content.title}</a>`, facts };
+    return faultHeadline(worst, others, lostHostsOf(lostHosts, worst.name));
   }
   const starting = clusters.filter(isStarting).length;
   if (starting) {
@@ -111,6 +110,24 @@ function overallHeadline(clusters, filtered) {
   }
   const all = `All ${clusters.length} ${filtered ? 'matching ' : ''}clusters are serving`;
   return { tone: 'good', title: clusters.length === 1 ? `${clusters[0].name} is serving` : all };
+}
+
+/**
+ * A lost host takes the headline from its cluster, whose title then follows.
+ * @param {ClusterSummary} worst @param {ClusterSummary[]} others @param {Host[]} hosts those that the worst has lost
+ * @returns {import('./headline.js').Headline}
+ */
+function faultHeadline(worst, others, hosts) {
+  const own = clusterHeadline(worst);
+  const dependents = dependentsOf(others, worst.name);
+  const explained = hosts.length ? clustersOn(hosts) : dependents;
+  const rest = others.map(({ name }) => name).filter((name) => !explained.includes(name));
+  const more = rest.length ? `${count(rest.length, 'more cluster')} to check: ${names(rest, 5)}.` : '';
+  if (hosts.length) {
+    const lost = lostHeadline(hosts, [worst, ...others]);
+    return { ...lost, title: html`<a href=${hosts.length === 1 ? hostUrl(hosts[0].host) : '#/hosts'}>${lost.title}</a>`, facts: `${own.title}. ${more}` };
+  }
+  return { ...own, title: html`<a href=${clusterUrl(worst.name)}>${own.title}</a>`, links: dependents.length && dependentsText(dependents), facts: more };
 }
 
 /** Offers the most common labels; the text filter finds the others. @param {ClusterSummary[]} clusters @param {string[]} selected */
@@ -133,11 +150,18 @@ function matches(cluster, filter) {
   return filter.toLowerCase().split(/\s+/).every((word) => text.includes(word));
 }
 
-/** @param {ClusterSummary} cluster @param {import('./strip.js').Series} series @param {Strip | undefined} own @param {number} now */
-function row(cluster, series, own, now) {
+/**
+ * An outage's length leaves out the time that no agent saw, so it does not follow from its start.
+ * @param {NonNullable<ClusterSummary['incident']>} incident @param {number} now
+ */
+const incidentAge = ({ down_since: down, opened_at: opened }, now) =>
+  down ? html`down since ${time(down, now)}` : `open for ${duration(now - Date.parse(opened))}`;
+
+/** @param {ClusterSummary} cluster @param {Host[]} lostHosts @param {import('./strip.js').Series} series @param {Strip | undefined} own @param {number} now */
+function row(cluster, lostHosts, series, own, now) {
   const { incident, members } = cluster;
   const facts = [cluster.profile, !cluster.stale && `${members.up}/${members.total} up`, ...labelsOf(cluster)];
-  const quiet = clusterTone(cluster) === 'good' && !incident && !inMaintenance(cluster);
+  const quiet = clusterTone(cluster) === 'good' && !incident && !inMaintenance(cluster) && !cluster.reservations.length;
   return html`<li class="cluster-row ${quiet ? 'quiet' : ''} ${pages(cluster) ? 'paging' : ''}">
     <div class="state">${clusterBadge(cluster)}</div>
     <div class="identity"><b>${clusterLink(cluster.name)}</b> <small>${facts.filter(Boolean).join(' · ')}</small></div>
@@ -145,10 +169,11 @@ function row(cluster, series, own, now) {
     <div class="gist">
       ${incident
         ? html`${severityTone(incident.severity) === 'bad' ? openBadge(incident, cluster) : nothing} <a href=${incidentUrl(incident.id)}>${keepUnits(incident.title)}</a>
-            <small>${incident.down_since ? 'down' : 'open'} for ${duration(now - Date.parse(incident.down_since ?? incident.opened_at))}</small>`
+            <small>${incidentAge(incident, now)}</small>`
         : html`<small>${quorumText(cluster)}</small>`}
+      ${causeTexts(cluster, lostHosts).map((text) => html`<div><small>${text}</small></div>`)}
       ${acknowledgedBadge(incident?.acknowledgement)}
-      ${inMaintenance(cluster) ? badge('info', 'Maintenance') : nothing}
+      ${inMaintenance(cluster) ? badge('info', 'Maintenance') : nothing} ${reservedBadge(cluster.reservations)}
     </div>
     ${availabilityCell(own?.availability['24h'], '24 hours')} ${availabilityCell(own?.availability['30d'], '30 days')}
     <div class="day">${strip(series, STATUS_LEGEND, stripSummary(own))}</div>

@@ -4,6 +4,9 @@
 /** @param {string} name */
 export const clusterUrl = (name) => `#/clusters/${encodeURIComponent(name)}`;
 
+/** @param {string} name */
+export const hostUrl = (name) => `#/hosts/${encodeURIComponent(name)}`;
+
 /** @param {string} id */
 export const incidentUrl = (id) => `#/incidents/${encodeURIComponent(id)}`;
 
@@ -32,16 +35,23 @@ export const redraw = () => dispatchEvent(new Event('redraw'));
 /** Loads the page's data again at once. */
 export const refresh = () => dispatchEvent(new Event('refresh'));
 
-/**
- * Stores a filter in the address. Setting or clearing one adds a history entry, and changing it does not, so that Back skips each letter typed.
- * @param {string} key @param {string[]} values
- */
+/** Stores a filter in the address, so that Back undoes it. @param {string} key @param {string[]} values */
 export function setQuery(key, ...values) {
+  history.pushState(null, '', addressWith(key, values));
+  redraw();
+}
+
+/** Only starting or clearing a search adds a history entry, so that Back skips each letter typed. @param {string} text */
+export function setSearch(text) {
+  const continues = text && currentRoute().query.has('q');
+  history[continues ? 'replaceState' : 'pushState'](null, '', addressWith('q', [text]));
+  redraw();
+}
+
+/** @param {string} key @param {string[]} values */
+function addressWith(key, values) {
   const { section, id, query } = currentRoute();
-  const wasSet = query.has(key);
   query.delete(key);
   values.filter(Boolean).forEach((value) => query.append(key, value));
-  const address = `#/${section}${id && `/${encodeURIComponent(id)}`}?${query}`.replace(/\?$/, '');
-  history[wasSet === query.has(key) ? 'replaceState' : 'pushState'](null, '', address);
-  redraw();
+  return `#/${section}${id && `/${encodeURIComponent(id)}`}?${query}`.replace(/\?$/, '');
 }

@@ -32,6 +32,13 @@ const ROWS = {
   'notification-held': ({ subject, detail }) => ({ tone: 'unknown', title: `Held for ${subject}`, note: detail }),
   'notification-unsent': (event) => ({ tone: 'unknown', title: `Held for ${event.subject}`, note: `${event.status}, not sent by this agent` }),
   'notification-failed': ({ subject, detail }) => ({ tone: 'bad', title: `Could not notify ${subject}`, note: detail }),
+  silenced: () => ({ tone: 'info', title: 'Silenced', note: 'A maintenance window or a reservation covers the page.' }),
+  folded: ({ subject }) => ({
+    tone: 'info',
+    title: `Folded into ${subject}`,
+    note: 'Its page stands for this one. Alertmanager and chat still get this alert, but no pager does.',
+  }),
+  'inhibition-ended': () => ({ tone: 'warning', title: 'No longer silenced or folded' }),
   acknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledged', subject), note: detail }),
   unacknowledged: ({ subject = '', detail }) => ({ tone: 'info', title: byAuthor('Acknowledgement undone', subject), note: detail }),
   'acknowledgement-expired': () => ({ tone: 'info', title: 'Acknowledgement expired' }),

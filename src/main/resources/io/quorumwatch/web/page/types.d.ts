@@ -16,6 +16,26 @@ export interface MaintenanceWindow {
   author: string | null;
 }
 
+export interface Reservation {
+  cluster: string;
+  member: string;
+  host?: string;
+  holder: string;
+  until: string;
+  message: string;
+}
+
+export interface Advice {
+  cluster: string;
+  member: string;
+  safe: boolean;
+  reason: string;
+  message: string;
+  warnings: string[];
+  blocking: string[];
+  leads: boolean;
+}
+
 export interface WaitingMessage {
   receiver: string | null;
   condition: string | null;
@@ -36,6 +56,9 @@ export interface Urgency {
   severity: string;
   pages: boolean;
   recovering?: boolean;
+  silenced?: boolean;
+  folded_into?: string;
+  explained_by?: string;
 }
 
 export interface ClusterBase extends Deliveries {
@@ -60,6 +83,8 @@ export interface ClusterBase extends Deliveries {
 
 export interface ClusterSummary extends ClusterBase {
   members: { up: number; total: number };
+  findings: { firing: number };
+  reservations: Reservation[];
 }
 
 export interface Cluster extends ClusterBase {
@@ -68,7 +93,8 @@ export interface Cluster extends ClusterBase {
   links: Record<string, Record<string, boolean> | undefined>;
   lag: Record<string, { entries: number | null } | undefined>;
   findings: Verdict[];
-  /** These three are absent if an older agent of the fleet watches the cluster. */
+  /** These four are absent if an older agent of the fleet watches the cluster. */
+  advice?: Record<string, Advice | undefined>;
   answers?: Answer[];
   passing_conditions?: string[];
   passing_client_checks?: { member: string; kind: string; seconds: number }[];
@@ -241,6 +267,36 @@ export interface BlindSpot {
   remedy: string;
 }
 
+export interface HostMember {
+  cluster: string;
+  member: string;
+  leads: boolean;
+  serving: boolean;
+  store: string | null;
+}
+
+export interface Host {
+  host: string;
+  names: string[];
+  members: HostMember[];
+  reservation: { holder: string; until: string; state: 'held' | 'released' } | null;
+  lost: { since: string; clusters: string[] } | null;
+}
+
+export interface HostList {
+  hosts: Host[];
+  members_without_host: HostMember[];
+  unknown_clusters: string[];
+}
+
+export interface HostAdvice {
+  safe: boolean;
+  message: string;
+  unplaced: { cluster: string }[];
+  reservation?: Host['reservation'];
+  generated_at: string;
+}
+
 export interface Fleet {
   enabled: boolean;
   replicas: number;
@@ -267,8 +323,9 @@ export interface AgentHealth {
 export interface Common {
   overview: { status: string; starting: boolean; generated_at: string; clusters: ClusterSummary[] };
   agent: AgentHealth;
-  maintenance: { windows: MaintenanceWindow[]; writable: boolean; problems: string[] };
+  maintenance: { windows: MaintenanceWindow[]; reservations: Reservation[]; writable: boolean; problems: string[] };
   fleet: Fleet;
+  lostHosts: Host[];
   faults: Fault[] | null;
 }
 

@@ -2,9 +2,11 @@
 // Templates that several pages share. Every status has a symbol and a word as well as a colour.
 
 /** @import { ClusterBase, Incident, Page, Tone, Urgency } from './types.js' */
-import { html } from './lit-html.js';
+import { html, nothing } from './lit-html.js';
 import { isLocalTime, label, moment } from './format.js';
 import { clusterUrl } from './routes.js';
+
+const MAX_LINKS = 8;
 
 export const SYMBOLS = { good: '✓', warning: '▲', bad: '✕', unknown: '?', info: '◆' };
 
@@ -49,19 +51,36 @@ export const severityBadge = (severity) => badge(severityTone(severity), label(s
  */
 export const isRecovering = (incident, cluster) => Boolean(incident?.recovering && cluster && !cluster.stale && cluster.status !== 'not_ready');
 
-/** A silenced incident keeps its severity, whose name would claim a page. @param {Urgency} incident @param {ClusterBase | undefined} cluster */
+/** The name of its severity would claim a page. @param {Urgency} incident */
+export function inhibitedBadge({ silenced, folded_into: cause }) {
+  if (cause) {
+    return html`<span class="folded">${badge('info', `Folded into ${cause}`)}</span>`;
+  }
+  return silenced ? badge('info', 'Silenced') : null;
+}
+
+/** @param {Urgency} incident @param {ClusterBase | undefined} cluster */
 export function openBadge(incident, cluster) {
   if (isRecovering(incident, cluster)) {
     return badge('good', 'Recovering');
   }
-  return severityTone(incident.severity) === 'bad' && !incident.pages ? badge('info', 'Does not page') : severityBadge(incident.severity);
+  return severityTone(incident.severity) === 'bad' && !incident.pages ? (inhibitedBadge(incident) ?? badge('info', 'Does not page')) : severityBadge(incident.severity);
 }
 
 /** @param {Incident} incident @param {ClusterBase | undefined} cluster */
-export const incidentBadge = (incident, cluster) => (incident.resolved_at ? badge('good', 'Resolved') : openBadge(incident, cluster));
+export const incidentBadge = (incident, cluster) =>
+  incident.resolved_at ? html`${badge('good', 'Resolved')} ${inhibitedBadge(incident) ?? nothing}` : openBadge(incident, cluster);
 
 /** @param {string} name */
 export const clusterLink = (name) => html`<a href=${clusterUrl(name)}>${name}</a>`;
+
+/** Links clusters, and folds away those beyond the first few. @param {string[]} clusters */
+export function clusterLinks(clusters) {
+  /** @param {string[]} some */
+  const links = (some) => some.map((name, index) => html`${index ? ', ' : ''}${clusterLink(name)}`);
+  const more = clusters.slice(MAX_LINKS);
+  return html`${links(clusters.slice(0, MAX_LINKS))}${more.length ? html` <details class="more"><summary>and ${more.length} more</summary>${links(more)}</details>` : nothing}`;
+}
 
 /** A time, with its date unless that is today. @param {string} iso @param {number} now */
 export const time = (iso, now) =>

@@ -105,7 +105,7 @@ export function openDialog({ title, subject, lead, fields, write, writable = tru
 }
 
 /** The agent itself responds with 503 when a change times out. @param {unknown} failure */
-const mayHaveSucceeded = (failure) => (failure instanceof ApiError ? failure.status >= 500 : !(failure instanceof NotSent));
+export const mayHaveSucceeded = (failure) => (failure instanceof ApiError ? failure.status >= 500 : !(failure instanceof NotSent));
 
 /** @param {unknown} failure */
 function failureNotice(failure) {

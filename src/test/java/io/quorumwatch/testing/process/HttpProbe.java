@@ -63,8 +63,8 @@ public final class HttpProbe {
         return send(path, "POST", BodyPublishers.ofString(body), headers);
     }
 
-    public Answer delete(String path) {
-        return send(path, "DELETE", BodyPublishers.noBody());
+    public Answer delete(String path, String... headers) {
+        return send(path, "DELETE", BodyPublishers.noBody(), headers);
     }
 
     /** The text as it may stand in a query. */
