@@ -1,7 +1,9 @@
 package io.quorumwatch.web;
 
 import io.quorumwatch.bus.Prose;
+import io.quorumwatch.incident.IncidentBoard;
 import io.quorumwatch.state.host.Hosts;
+import io.quorumwatch.state.host.LostHost;
 import io.quorumwatch.state.host.Placement;
 import io.quorumwatch.state.member.Serving;
 import io.vertx.core.json.JsonObject;
@@ -19,6 +21,7 @@ final class HostDirectory {
 
     private final ClusterDirectory clusters;
     private final @Nullable FleetSources fleet;
+    private final IncidentBoard incidents;
 
     /**
      * Where everything runs at one time.
@@ -31,6 +34,7 @@ final class HostDirectory {
     HostDirectory(WebSources sources) {
         clusters = new ClusterDirectory(sources);
         fleet = sources.fleet();
+        incidents = sources.incidents();
     }
 
     /** A host's normalized name as reservations have it. A fleet shares those, and a loopback address is another host for each agent. */
@@ -55,6 +59,10 @@ final class HostDirectory {
                 .flatMap(each -> each.members().stream())
                 .toList());
         return new Survey(hosts, layouts, unknown);
+    }
+
+    List<LostHost> lost(Hosts hosts) {
+        return LostHost.among(hosts, incidents::open);
     }
 
     /** The warning for a store's member that shares its host with a dependent's leader; empty for any other member. */

@@ -4,6 +4,7 @@ import io.quorumwatch.bus.JsonForm;
 import io.quorumwatch.restart.Reservation;
 import io.quorumwatch.state.host.Host;
 import io.quorumwatch.state.host.Hosts;
+import io.quorumwatch.state.host.LostHost;
 import io.quorumwatch.state.host.Placement;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,7 @@ record HostJson(HostDirectory directory, List<Reservation> active, Instant now) 
 
     JsonObject list(HostDirectory.Survey survey) {
         Hosts hosts = survey.hosts();
+        List<LostHost> lost = directory.lost(hosts);
         List<Placement> withoutHost = hosts.placements().stream()
                 .filter(each -> hosts.of(each.cluster(), each.member()) == null)
                 .toList();
@@ -36,7 +38,8 @@ record HostJson(HostDirectory directory, List<Reservation> active, Instant now) 
                                         host,
                                         host.names().stream()
                                                 .map(directory::reservedName)
-                                                .toList()))
+                                                .toList(),
+                                        lost))
                                 .toList()))
                 .put("members_without_host", members(withoutHost))
                 .put("unknown_clusters", new JsonArray(survey.unknown()))
@@ -44,13 +47,24 @@ record HostJson(HostDirectory directory, List<Reservation> active, Instant now) 
     }
 
     /** Takes the names under which the host may have been reserved. */
-    JsonObject host(Host host, Collection<String> names) {
+    JsonObject host(Host host, Collection<String> names, List<LostHost> lostHosts) {
         return new JsonObject()
                 .put("host", host.name())
                 .put("declared", host.declared())
                 .put("names", new JsonArray(host.names()))
                 .put("members", members(host.members()))
+                .put(
+                        "lost",
+                        lostHosts.stream()
+                                .filter(each -> host.names().contains(each.name()))
+                                .findFirst()
+                                .map(HostJson::loss)
+                                .orElse(null))
                 .put("reservation", reservation(names));
+    }
+
+    private static JsonObject loss(LostHost host) {
+        return JsonObject.of("since", JsonForm.time(host.since()), "clusters", new JsonArray(host.clusters()));
     }
 
     private JsonArray members(List<Placement> members) {

@@ -7,6 +7,7 @@ import io.quorumwatch.maintenance.ReservationRequest;
 import io.quorumwatch.maintenance.Reservations;
 import io.quorumwatch.state.host.Host;
 import io.quorumwatch.state.host.HostMatch;
+import io.quorumwatch.state.host.Hosts;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -102,11 +103,13 @@ final class HostRoutes implements RouteSet {
         HostQuery query = HostQuery.of(request);
         boolean pretty = Answer.pretty(request);
         return ApiWorker.of(request.vertx()).build(() -> {
-            HostMatch match = query.findIn(directory.survey().hosts());
+            Hosts hosts = directory.survey().hosts();
+            HostMatch match = query.findIn(hosts);
             boolean declared = match.members().stream().anyMatch(member -> member.declared() != null);
             JsonObject host = json().host(
                             new Host(query.name(), declared, match.names(), match.members()),
-                            query.namesWith(match, directory));
+                            query.namesWith(match, directory),
+                            directory.lost(hosts));
             if (match.members().isEmpty() && host.getValue("reservation") == null) {
                 throw HostScope.noMember(query);
             }

@@ -1743,12 +1743,19 @@ components:
               repeat: {type: boolean, description: Whether the command may fail until the cluster is ready for it.}
     Host:
       type: object
-      required: [host, declared, names, members, reservation]
+      required: [host, declared, names, members, lost, reservation]
       properties:
         host: {type: string}
         declared: {type: boolean, description: Whether a member declares it or is a pod on it.}
         names: {type: array, items: {type: string}, description: Its declared names and its members' addresses.}
         members: {type: array, items: {$ref: "#/components/schemas/HostMember"}}
+        lost:
+          type: [object, "null"]
+          description: Null unless all its members are silent, those of several clusters fell silent together, and another host responds.
+          required: [since, clusters]
+          properties:
+            since: {type: string, format: date-time}
+            clusters: {type: array, items: {type: string}, description: The clusters whose members fell silent together.}
         reservation:
           anyOf: [{$ref: "#/components/schemas/HostReservation"}, {type: "null"}]
     Reservation:

@@ -1,4 +1,4 @@
-/** Which host each member runs on. */
+/** Which host each member runs on, and which hosts are lost. */
 @NullMarked
 package io.quorumwatch.state.host;
 
