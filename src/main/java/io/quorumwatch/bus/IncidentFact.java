@@ -88,7 +88,13 @@ public record IncidentFact(
         /** The incident has ended without proof of a recovery. The detail says what was not seen. */
         UNCONFIRMED,
         /** No member accepts the agent's new connections, but the leader has committed entries meanwhile. */
-        KEPT_COMMITTING;
+        KEPT_COMMITTING,
+        /** Every member reports that it cannot use the store in the detail. */
+        STORE_UNREACHABLE,
+        /** They report that they cannot use the store in the detail, although that has served for two minutes. */
+        STORE_SERVING,
+        /** The agent cannot see the cluster, and no member of the dependents in the detail can reach it either. */
+        DEPENDENTS_CUT_OFF;
 
         /** Whether its members do not respond now. */
         public boolean isAbsence() {
@@ -131,6 +137,15 @@ public record IncidentFact(
      */
     public static boolean foundDown(List<IncidentFact> facts) {
         return facts.stream().anyMatch(fact -> fact.kind == Kind.FOUND_DOWN);
+    }
+
+    /**
+     * Returns the first fact of this kind, or null.
+     *
+     * @hidden
+     */
+    public static @Nullable IncidentFact find(List<IncidentFact> facts, Kind kind) {
+        return facts.stream().filter(fact -> fact.kind == kind).findFirst().orElse(null);
     }
 
     /** A fact without peers, time or detail. */

@@ -1,5 +1,6 @@
 package io.quorumwatch.catalogue;
 
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -14,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * @hidden
  */
 public final class Stores {
+
+    /** The time that a dependent has to return after its store. */
+    public static final Duration RETURN_WITHIN = Duration.ofMinutes(2);
 
     private Stores() {}
 

@@ -16,6 +16,7 @@ import io.quorumwatch.desk.evidence.CaseFile;
 import io.quorumwatch.desk.evidence.MemberCase;
 import io.quorumwatch.incident.diagnosis.CauseRanking;
 import io.quorumwatch.incident.diagnosis.CauseReport;
+import io.quorumwatch.incident.diagnosis.DcsDiagnosis;
 import io.quorumwatch.incident.diagnosis.Diagnoses;
 import io.quorumwatch.incident.diagnosis.Procedures;
 import io.quorumwatch.incident.diagnosis.Proposal;
@@ -111,6 +112,7 @@ public final class IncidentAdvisor {
                 .toList();
         Map<String, String> fenced = fence(facts, now);
         List<Hypothesis> hypotheses = Diagnoses.of(file.plan().catalogue()).consider(file, dcs, now, barrier);
+        DcsDiagnosis.weigh(hypotheses, facts, file);
         hypotheses.removeIf(causes.earlier()::contradicts);
         hypotheses.removeIf(
                 each -> fenced.containsKey(each.subject()) && !file.runbook().keepsStopped(each.cause()));

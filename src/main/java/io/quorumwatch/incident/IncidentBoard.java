@@ -86,6 +86,10 @@ public final class IncidentBoard {
         return open.get(cluster);
     }
 
+    synchronized List<Incident> openIncidents() {
+        return List.copyOf(open.values());
+    }
+
     /** Returns the blind spots of one cluster. */
     public synchronized List<BlindSpot> blindSpots(String cluster) {
         return blindSpots.getOrDefault(cluster, List.of());

@@ -30,7 +30,6 @@ import io.quorumwatch.incident.journal.ClusterMemory;
 import io.quorumwatch.incident.summary.IncidentSummary;
 import io.quorumwatch.internal.ErrorBarrier;
 import io.quorumwatch.restart.DcsHealth;
-import io.quorumwatch.restart.WatchedDcs;
 import io.quorumwatch.state.ClusterState;
 import io.quorumwatch.state.verdict.TableChange;
 import io.quorumwatch.state.verdict.WaitResults;
@@ -43,7 +42,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -75,11 +73,11 @@ public final class IncidentLifecycle {
     private final OutageTracker outage = new OutageTracker();
     private final AgentDelay delay = new AgentDelay();
     private final Waits waits;
+    private final StoreEvidence stores;
     private IncidentAdvisor advisor;
     private IncidentTimer timer = new IncidentTimer();
     private Readiness readiness = Readiness.UNKNOWN;
     private DcsHealth dcs = DcsHealth.UNKNOWN;
-    private Function<String, @Nullable Incident> openIncidents = cluster -> null;
     private List<Maintenance> windows = List.of();
     private @Nullable Incident open;
 
@@ -102,6 +100,7 @@ public final class IncidentLifecycle {
         file = new CaseFile(plan);
         conditions = new IncidentConditions(file);
         chores = new StandingChores(file);
+        stores = new StoreEvidence(file);
         waits = new Waits(plan.watched(), delay, chores, outage);
         advisor = new IncidentAdvisor(file, barrier);
     }
@@ -168,8 +167,8 @@ public final class IncidentLifecycle {
     }
 
     /** Sets the source of other clusters' open incidents. In a fleet, only those show that a store with other owners is down. */
-    void useOpenIncidents(Function<String, @Nullable Incident> byCluster) {
-        openIncidents = byCluster;
+    public void useOpenIncidents(IncidentBoard board) {
+        stores.useOpenIncidents(board);
     }
 
     /** Replaces the maintenance windows, which may include those of other clusters. */
@@ -209,7 +208,7 @@ public final class IncidentLifecycle {
         accept(Readiness.of(report, file.plan().watched()));
         agentOverloaded = AgentDelay.isOverloaded(report);
         delay.update(file.state(), readiness, agentOverloaded, report.generatedAt());
-        dcs = new WatchedDcs(report, openIncidents);
+        dcs = stores.observe(report);
     }
 
     public void accept(Readiness next) {
@@ -289,11 +288,15 @@ public final class IncidentLifecycle {
         if (delay.explainsReadiness()) {
             outage.postpone();
         }
+        List<String> witnesses = delay.explainsReadiness()
+                ? List.of()
+                : barrier.call(FACT_SELECTION, () -> stores.witnesses(now), List::of);
         outage.evaluate(
                 file.state(),
                 readiness,
                 firing,
                 firing.stream().anyMatch(conditions::mayPrecedeOutage),
+                !witnesses.isEmpty(),
                 expectsOutage(now),
                 now);
         IncidentCondition notReady = outage.condition(now);
@@ -337,7 +340,10 @@ public final class IncidentLifecycle {
                 : before.impact();
         timer.update(file.state(), chores.timed(active), now);
         List<IncidentCondition> published = conditions.published();
-        List<IncidentFact> observed = facts(action == Action.RESET_HISTORY ? null : before, impact, now);
+        List<IncidentFact> own = facts(action == Action.RESET_HISTORY ? null : before, impact, now);
+        List<IncidentFact> observed = file.state().allScraped()
+                ? barrier.call(FACT_SELECTION, () -> stores.addTo(own, witnesses, now), () -> own)
+                : own;
         List<IncidentFact> facts = before == null
                 ? observed
                 : barrier.call(FACT_SELECTION, () -> new Fences(file, now).addTo(observed, before), before::facts);

@@ -124,6 +124,8 @@ final class OutageTracker {
      *
      * @param others its firing verdicts
      * @param earlyPage whether one of them has just begun to page, and belongs to the outage if clients are failing
+     * @param witnessed whether the cluster is unseen, and its dependents cannot reach it either. That proves no outage, but ends the wait
+     *     for one
      * @param expected whether a maintenance window expects an outage
      */
     void evaluate(
@@ -131,6 +133,7 @@ final class OutageTracker {
             Readiness readiness,
             List<Verdict> others,
             boolean earlyPage,
+            boolean witnessed,
             boolean expected,
             Instant now) {
         WatchPlan plan = state.plan();
@@ -146,6 +149,9 @@ final class OutageTracker {
         }
         OutageSigns signs =
                 earlyPage && isFailing(state, now) ? OutageSigns.PAGING : OutageSigns.of(state, readiness, others, now);
+        if (witnessed && signs.present() && !wait.lasts(plan, others)) {
+            signs = new OutageSigns(true, signs.proven(), true);
+        }
         if (signs.present()) {
             interruption = Objects.requireNonNullElseGet(interruption, () -> new Interruption(now, false));
             interruption.observe(signs.proven(), now);

@@ -61,7 +61,7 @@ final class TrackedCluster {
         this.onUrgent = onUrgent;
         waits = LocalChannel.WAITS.publisher(bus);
         lifecycle = new IncidentLifecycle(plan, barrier);
-        lifecycle.useOpenIncidents(board::open);
+        lifecycle.useOpenIncidents(board);
         subscriptions = List.of(
                 LocalChannel.states(plan.watched()).subscribe(bus, this::accept),
                 bus.<LogEvent>localConsumer(

@@ -157,12 +157,24 @@ causes:
     when: [dcs-unreachable]
     explains: [postgres-stopped, replica-not-streaming, crash-loop, quorum-lost, quorum-margin, leadership, progress]
     remedy:
-      brief: Check Patroni's DCS ({parameter.dcs}), such as etcd, and the nodes' network path to it. Do not stop or promote any node.
-      step: >-
-        Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
-        is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
-        a node with pg_ctl, because that can give two primaries.
-      action: {inspect: [dcs, network]}
+      - if: [detail.store_serving]
+        brief: >-
+          {parameter.dcs} is serving, but Patroni still cannot use it. Read the Patroni log of {member} on {host}, and check its credentials,
+          certificates and network path to {parameter.dcs}.
+        check: >-
+          {parameter.dcs} is serving, but {member} still cannot use it. Read its Patroni log on {host}, and check its credentials, certificates
+          and network path to {parameter.dcs}.
+        step: >-
+          If those are right, as after a restore of the DCS, restart Patroni on {member} once `quorumwatch safe-to-restart {cluster} {member}`
+          approves. Do not promote a node with pg_ctl, because that can give two primaries.
+        action: {inspect: [log, configuration, certificates, network]}
+        then: {restart: member}
+      - brief: Check Patroni's DCS ({parameter.dcs}), such as etcd, and the nodes' network path to it. Do not stop or promote any node.
+        step: >-
+          Check the DCS ({parameter.dcs}) and the network path to it from {host}; for etcd, run `etcdctl endpoint health`. Patroni recovers by itself when the DCS
+          is back. Stop no node until then: in failsafe mode, the primary accepts writes only while it reaches every other node. Do not promote
+          a node with pg_ctl, because that can give two primaries.
+        action: {inspect: [dcs, network]}
   postgres-stopped:
     summary: Patroni reports PostgreSQL as stopped, stopping or starting.
     when: [postgres-stopped]

@@ -269,6 +269,10 @@ restart-advice:
         The cluster is paused, so no replica would take over from {member}. To restart PostgreSQL or the host, or to delete its pod, run
         `patronictl resume` first. To restart only Patroni, stay paused: PostgreSQL keeps running.
     - {signal: failsafe, of: any, message: "Failsafe mode is active on {member}, so the primary demotes itself if any node stops. Restore the DCS first."}
+  repair:
+    # Patroni rejects a DCS that was restored to an earlier term until it restarts. The step permits that only once the DCS serves.
+    - cause: dcs-unreachable
+      despite: [dcs-unreachable, leader-absent, replica-not-streaming, member-not-serving, no-serving-member, partition, bond-missing, cluster-not-ready]
   warn:
     - {signal: leads, message: "Run `patronictl switchover` first, and check the result with `patronictl list`: it can exit with 0 after a failure."}
     - signal: own-standby-names

@@ -59,7 +59,7 @@ causes:
   storage-down:
     summary: The cluster that holds Vault's data and elects its active node is down.
     proof: The agent watches the cluster in the parameter storage, and that does not serve.
-    explains: [storage-failing, member-down, watcher-blind, client-check-failing, requests-stuck, connectivity, leadership, progress]
+    explains: [storage-failing, member-down, member-unstable, watcher-blind, client-check-failing, requests-stuck, connectivity, leadership, progress]
     remedy:
       brief: Repair {parameter.storage} first; `quorumwatch explain {parameter.storage}` says how. Do not restart Vault, because it would come back sealed.
       step: >-
@@ -72,11 +72,23 @@ causes:
     explains: [member-down, watcher-blind, client-check-failing, connectivity, leadership, progress]
     before: watcher-cut-off
     remedy:
-      brief: >-
-        Check Vault's storage backend, such as Consul, and the network path to it. Do not restart Vault, because it would come back sealed.
-      check: Check the backend in the `storage` stanza of {member}, such as Consul, and the network path to it from {host}.
-      step: Vault recovers by itself when it is back. Do not restart Vault, because it would come back sealed.
-      action: {inspect: [storage, network]}
+      - if: [detail.store_serving]
+        brief: >-
+          {parameter.storage} is serving, but Vault still cannot use it. Read the log of {member} on {host}, and check the token, certificates
+          and address in its `storage` stanza.
+        check: >-
+          {parameter.storage} is serving, but {member} still cannot use it. Read its log on {host}, and check the token, certificates and
+          address in its `storage` stanza.
+        step: >-
+          A change of that stanza needs a restart, after which the node is sealed. Have the unseal keys ready, and restart {member} once
+          `quorumwatch safe-to-restart {cluster} {member}` approves.
+        action: {inspect: [log, configuration, certificates]}
+        then: {restart: member}
+      - brief: >-
+          Check Vault's storage backend, such as Consul, and the network path to it. Do not restart Vault, because it would come back sealed.
+        check: Check the backend in the `storage` stanza of {member}, such as Consul, and the network path to it from {host}.
+        step: Vault recovers by itself when it is back. Do not restart Vault, because it would come back sealed.
+        action: {inspect: [storage, network]}
   # It cannot tell a hung disk from a hung plugin.
   requests-stuck: {summary: "Requests pile up on a node, and nothing is committed.", likelihood: likely}
   disk-stalled: &disk {explains: [requests-stuck]}

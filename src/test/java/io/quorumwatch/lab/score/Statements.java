@@ -157,6 +157,9 @@ public final class Statements {
                     FOUND_DOWN,
                     UNCONFIRMED,
                     KEPT_COMMITTING,
+                    STORE_UNREACHABLE,
+                    STORE_SERVING,
+                    DEPENDENTS_CUT_OFF,
                     PREVIOUS_RESOLUTION -> member -> false;
         };
         boolean contradicted = switch (fact.kind()) {
